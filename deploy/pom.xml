@@ -38,6 +38,10 @@
       <groupId>org.candour</groupId>
       <artifactId>api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+    </dependency>
     <!-- Prometheus metrics, served on a separate port -->
     <dependency>
       <groupId>io.prometheus</groupId>

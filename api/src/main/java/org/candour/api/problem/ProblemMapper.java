@@ -13,6 +13,7 @@ import org.candour.api.json.InvalidRequestException;
 import org.candour.api.json.MalformedJsonException;
 import org.candour.application.store.DatabaseUnavailableException;
 import org.candour.application.store.WriteConflictException;
+import org.candour.application.store.files.FileStoreUnavailableException;
 import org.candour.http.RequestId;
 import org.candour.http.SanitisedException;
 
@@ -54,6 +55,9 @@ public class ProblemMapper implements ExceptionMapper<Throwable> {
     if (thrown instanceof DatabaseUnavailableException
         || thrown instanceof WriteConflictException) {
       LOG.warning(() -> "Database unavailable or timed out: " + thrown.getCause());
+      return Optional.of(databaseUnavailable());
+    }
+    if (FileStoreUnavailableException.caused(thrown)) {
       return Optional.of(databaseUnavailable());
     }
     return thrown instanceof WebApplicationException web ? routing(web) : Optional.empty();

@@ -70,11 +70,12 @@ public class FileStorageProducer {
   }
 
   private ChunkStore bucket(String address) {
-    return new S3ChunkStore(
-        URI.create(address),
-        requiredSetting("store.region"),
-        requiredSetting("store.id"),
-        requiredSetting("store.secret"));
+    URI url = URI.create(address);
+    String region = requiredSetting("store.region");
+    return setting("store.credentials").filter("instance"::equals).isPresent()
+        ? S3ChunkStore.withInstanceRole(url, region)
+        : S3ChunkStore.withKeys(
+            url, region, requiredSetting("store.id"), requiredSetting("store.secret"));
   }
 
   private String requiredSetting(String name) {

@@ -29,6 +29,7 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.deploy.jobs.JobScheduler;
 import org.candour.deploy.settings.BuildInfo;
@@ -68,6 +69,7 @@ public class PrometheusNodeMetrics {
   private final HikariConfigMXBean limits;
   private final MetricsJob metrics;
   private final EnvironmentChecks checks;
+  private final FileServicesCheckJob fileServices;
   private final JobScheduler jobs;
   private @Nullable HTTPServer server;
 
@@ -78,6 +80,7 @@ public class PrometheusNodeMetrics {
       HikariConfigMXBean limits,
       MetricsJob metrics,
       EnvironmentChecks checks,
+      FileServicesCheckJob fileServices,
       JobScheduler jobs) {
     this.jobs = jobs;
     this.config = config;
@@ -85,6 +88,7 @@ public class PrometheusNodeMetrics {
     this.limits = limits;
     this.metrics = metrics;
     this.checks = checks;
+    this.fileServices = fileServices;
   }
 
   void atStart(@Observes @Initialized(ApplicationScoped.class) Object application) {
@@ -169,7 +173,9 @@ public class PrometheusNodeMetrics {
 
   private void registerNodeGauges() {
     Consumer<GaugeWithCallback.Callback> results =
-        callback -> checks.results().forEach((check, up) -> callback.call(up ? 1 : 0, check));
+        callback ->
+            Stream.of(checks.results(), fileServices.results())
+                .forEach(each -> each.forEach((check, up) -> callback.call(up ? 1 : 0, check)));
     gauge("candour_check_up", "Health checks: 1 passing, 0 failing.", "check", results);
     gauge(
         "candour_sound", "The same as candour_check_up, under its released name.", "what", results);

@@ -1,6 +1,9 @@
 package org.candour.deploy.mail;
 
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -22,23 +25,39 @@ final class MailDeliveryRun {
   private final MailOutbox outbox;
   private final SmtpServerConfig server;
   private final Optional<SSLSocketFactory> trusting;
+  private final SendRate rate;
   private @Nullable SmtpConnection relay;
 
   MailDeliveryRun(MailOutbox outbox, SmtpServerConfig server, Optional<SSLSocketFactory> trusting) {
+    this(outbox, server, trusting, SendRate.unlimited());
+  }
+
+  MailDeliveryRun(
+      MailOutbox outbox,
+      SmtpServerConfig server,
+      Optional<SSLSocketFactory> trusting,
+      SendRate rate) {
+    this.rate = rate;
     this.outbox = outbox;
     this.server = server;
     this.trusting = trusting;
   }
 
-  /** Sends the queued emails of these partnerships, one at a time. */
+  /**
+   * Sends the queued emails, one from each partnership in turn, so that none waits for a backlog.
+   */
   void deliver(List<PartnershipId> partnerships) {
     try {
-      boolean open = true;
-      for (PartnershipId partnership : partnerships) {
-        Optional<RenderedMail> mail = open ? outbox.next(partnership) : Optional.empty();
-        while (mail.isPresent()) {
-          open = deliver(mail.get());
-          mail = open ? outbox.next(partnership) : Optional.empty();
+      Deque<PartnershipId> waiting = new ArrayDeque<>(partnerships);
+      while (!waiting.isEmpty() && rate.allowsAnother()) {
+        PartnershipId partnership = waiting.removeFirst();
+        Optional<RenderedMail> mail = outbox.next(partnership);
+        if (mail.isPresent()) {
+          rate.count();
+          if (!deliver(mail.get())) {
+            return;
+          }
+          waiting.addLast(partnership);
         }
       }
     } finally {
@@ -58,7 +77,11 @@ final class MailDeliveryRun {
         return true;
       }
       outbox.markFailed(mail, why.get());
-      return why.get() != MailFailure.AWAY && over.isOpen();
+      return !why.get().affectsAll() && over.isOpen();
+    } catch (AuthenticationFailedException e) {
+      LOG.warning(() -> "The mail server refused the sign-in: " + SmtpConnection.replyCode(e));
+      outbox.markFailed(mail, MailFailure.SIGN_IN_REFUSED);
+      return false;
     } catch (MessagingException e) {
       // log only the class: the message may contain what was sent to the server
       LOG.log(Level.WARNING, "The mail server cannot be reached: {0}", e.getClass().getName());

@@ -2,6 +2,7 @@ package org.candour.deploy.mail;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,6 +33,7 @@ public class MailJob implements Job {
   private final MailOutbox outbox;
   private final Casework casework;
   private final Optional<SmtpServerConfig> server;
+  private final SendRate rate;
   private int round;
 
   @Inject
@@ -39,6 +41,11 @@ public class MailJob implements Job {
     this.outbox = outbox;
     this.casework = casework;
     this.server = SmtpServerConfig.of(config);
+    this.rate =
+        config
+            .getOptionalValue("candour.mail.rate", Integer.class)
+            .map(perMinute -> new SendRate(perMinute, InstantSource.system()))
+            .orElseGet(SendRate::unlimited);
   }
 
   @Override
@@ -69,7 +76,7 @@ public class MailJob implements Job {
     if (!remindersDue || !all.isEmpty()) { // a node that takes over the lease reminds at once
       round++;
     }
-    new MailDeliveryRun(outbox, server.orElseThrow(), Optional.empty()).deliver(all);
+    new MailDeliveryRun(outbox, server.orElseThrow(), Optional.empty(), rate).deliver(all);
     all.forEach(this::recordNotices);
   }
 

@@ -1,5 +1,6 @@
 package org.candour.deploy.mail;
 
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;
 import jakarta.mail.Session;
@@ -8,6 +9,7 @@ import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.UnsupportedEncodingException;
 import java.util.Optional;
+import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
@@ -16,8 +18,16 @@ import org.candour.application.mail.RenderedMail;
 
 /** A connection to the SMTP server, reused for all queued emails. */
 final class SmtpConnection implements AutoCloseable {
-  /** Matches an SMTP failure code: 5xx is permanent and 4xx temporary. */
-  private static final Pattern CODE = Pattern.compile("^([45])\\d\\d[ -]");
+  /** Matches an SMTP failure code and any enhanced status code. */
+  private static final Pattern CODE =
+      Pattern.compile("^[45]\\d\\d[ -]([45]\\.\\d{1,3}\\.\\d{1,3})?");
+
+  private static final String ABOUT_SIGN_IN = "53[045].*|.* 5\\.7\\.(30|57)";
+
+  /** Replies about the sender that some servers give only when a recipient is named. */
+  private static final String ABOUT_SENDER = ABOUT_SIGN_IN + "|.* 5\\.1\\.[78]";
+
+  private static final Logger LOG = Logger.getLogger(SmtpConnection.class.getName());
 
   private final SmtpServerConfig server;
   private final Session session;
@@ -34,12 +44,22 @@ final class SmtpConnection implements AutoCloseable {
     Session session = server.session(trusting);
     Transport transport = session.getTransport();
     if (server.login().isPresent()) {
-      SmtpServerConfig.Login login = server.login().get();
-      transport.connect(login.user(), login.password());
+      signIn(transport, server.login().get());
     } else {
       transport.connect();
     }
     return new SmtpConnection(server, session, transport);
+  }
+
+  private static void signIn(Transport transport, SmtpServerConfig.Login login)
+      throws MessagingException {
+    String secret = login.tokens().isPresent() ? login.tokens().get().token() : login.password();
+    try {
+      transport.connect(login.user(), secret);
+    } catch (AuthenticationFailedException refused) {
+      login.tokens().ifPresent(OAuthTokenSource::discard);
+      throw refused;
+    }
   }
 
   /** Sends the email, and returns the failure if there is one. */
@@ -51,22 +71,41 @@ final class SmtpConnection implements AutoCloseable {
     } catch (AddressException | UnsupportedEncodingException e) {
       return Optional.of(MailFailure.REFUSED);
     } catch (MessagingException e) {
-      return Optional.of(classify(e));
+      MailFailure failure = classify(e);
+      LOG.warning(() -> "An email was not accepted (" + failure + "): " + replyCode(e));
+      return Optional.of(failure);
     }
   }
 
   /**
-   * Classifies a failure by the first SMTP reply code in the exception chain. Without one, a send
-   * failure counts as temporary and anything else as an unavailable server.
+   * Classifies a failure. Only a rejected recipient is final: servers also answer 5xx about the
+   * sender, such as for a daily limit or a full mailbox.
    */
   static MailFailure classify(MessagingException failed) {
+    if (failed instanceof SendFailedException send
+        && send.getInvalidAddresses() != null
+        && send.getInvalidAddresses().length > 0
+        && !replyCode(failed).matches(ABOUT_SENDER)) {
+      return MailFailure.REFUSED;
+    }
+    String code = replyCode(failed);
+    if (code.startsWith("5")) {
+      return code.matches(ABOUT_SIGN_IN) ? MailFailure.SIGN_IN_REFUSED : MailFailure.SENDER_REFUSED;
+    }
+    return code.startsWith("4") || failed instanceof SendFailedException
+        ? MailFailure.NOT_NOW
+        : MailFailure.AWAY;
+  }
+
+  /** Returns the first reply code in the chain, without its text, which may quote an address. */
+  static String replyCode(MessagingException failed) {
     for (Exception current = failed; current != null; current = next(current)) {
       Matcher code = CODE.matcher(String.valueOf(current.getMessage()));
       if (code.find()) {
-        return code.group(1).equals("5") ? MailFailure.REFUSED : MailFailure.NOT_NOW;
+        return code.group().replace('-', ' ').strip();
       }
     }
-    return failed instanceof SendFailedException ? MailFailure.NOT_NOW : MailFailure.AWAY;
+    return "";
   }
 
   private static @org.jspecify.annotations.Nullable Exception next(Exception exception) {

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Function;
 import javax.net.ssl.SSLSocketFactory;
 import org.eclipse.microprofile.config.Config;
 
@@ -26,12 +27,39 @@ public record SmtpServerConfig(
     Duration timeout) {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** SMTP credentials. */
-  public record Login(String user, String password) {
+  /**
+   * SMTP credentials.
+   *
+   * @param tokens the source of OAuth access tokens, which then replace the password
+   */
+  public record Login(String user, String password, Optional<OAuthTokenSource> tokens) {
+    /** Creates a login with a password. */
+    public Login(String user, String password) {
+      this(user, password, Optional.empty());
+    }
+
     @Override
     public String toString() {
       return user;
     }
+  }
+
+  private static Login login(String user, Config config) {
+    Function<String, String> oauth =
+        name -> config.getValue("candour.mail.oauth." + name, String.class);
+    if (config.getOptionalValue("candour.mail.oauth.url", String.class).isEmpty()) {
+      return new Login(user, config.getValue("candour.mail.password", String.class));
+    }
+    return new Login(
+        user,
+        "",
+        Optional.of(
+            new OAuthTokenSource(
+                URI.create(oauth.apply("url")),
+                oauth.apply("client"),
+                oauth.apply("secret"),
+                oauth.apply("scope"),
+                TIMEOUT)));
   }
 
   /** Reads the settings, or returns empty if no mail server is configured. */
@@ -46,10 +74,7 @@ public record SmtpServerConfig(
                     config.getValue("candour.mail.encryption", String.class),
                     config
                         .getOptionalValue("candour.mail.user", String.class)
-                        .map(
-                            user ->
-                                new Login(
-                                    user, config.getValue("candour.mail.password", String.class))),
+                        .map(user -> login(user, config)),
                     config.getValue("candour.mail.from", String.class),
                     URI.create(config.getValue("candour.address.public", String.class)),
                     TIMEOUT));
@@ -67,6 +92,9 @@ public record SmtpServerConfig(
     properties.setProperty("mail.smtp.port", Integer.toString(port));
     properties.setProperty("mail.smtp.from", from);
     properties.setProperty("mail.smtp.auth", Boolean.toString(login.isPresent()));
+    if (login.flatMap(Login::tokens).isPresent()) {
+      properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
+    }
     properties.setProperty("mail.smtp.connectiontimeout", timeoutMillis);
     properties.setProperty("mail.smtp.timeout", timeoutMillis);
     properties.setProperty("mail.smtp.writetimeout", timeoutMillis);

@@ -9,6 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,6 +20,7 @@ import java.util.Optional;
 public record FileSettings(Path key, Map<String, String> others) {
   private static final String CONVERTER = "candour.files.converter";
   private static final String CONVERTER_SECONDS = "candour.files.converter.seconds";
+  private static final String CREDENTIALS = "candour.files.store.credentials";
   private static final String KEY = "candour.files.key";
   private static final String LARGEST = "candour.files.largest";
   private static final String SCANNER = "candour.files.scanner";
@@ -52,7 +54,11 @@ public record FileSettings(Path key, Map<String, String> others) {
         matching(settings, STORE, "https?://[^?# ]+[^/?# ]", "the URL of an S3 bucket");
     if (store.isPresent()) {
       others.put(STORE, store.get());
-      for (String part : new String[] {"region", "id", "secret"}) {
+      String credentials =
+          matching(settings, CREDENTIALS, "keys|instance", "keys or instance").orElse("keys");
+      others.put(CREDENTIALS, credentials);
+      for (String part :
+          credentials.equals("keys") ? List.of("region", "id", "secret") : List.of("region")) {
         String name = STORE + "." + part;
         others.put(name, settings.require(name, STORE));
       }

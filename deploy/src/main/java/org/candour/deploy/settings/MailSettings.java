@@ -15,6 +15,11 @@ public final class MailSettings {
   private static final String PASSWORD = "candour.mail.password";
   private static final String FILE = "candour.mail.password.file";
   private static final String FROM = "candour.mail.from";
+  private static final String RATE = "candour.mail.rate";
+  private static final String OAUTH_URL = "candour.mail.oauth.url";
+  private static final String OAUTH_CLIENT = "candour.mail.oauth.client";
+  private static final String OAUTH_SECRET = "candour.mail.oauth.secret";
+  private static final String OAUTH_SCOPE = "candour.mail.oauth.scope";
   private static final int SUBMISSION = 587;
   private static final List<String> LOOPBACK_HOSTS = List.of("localhost", "127.0.0.1", "::1");
 
@@ -35,9 +40,13 @@ public final class MailSettings {
     all.put(PORT, Integer.toString(settings.port(PORT, SUBMISSION)));
     all.put(ENCRYPTION, encryption(settings));
     all.put(FROM, from(settings));
-    if (settings.find(USER).isPresent()) {
-      all.put(USER, settings.require(USER, HOST));
-      all.put(PASSWORD, password(settings));
+    rate(settings, host.get()).ifPresent(rate -> all.put(RATE, rate));
+    if (settings.find(USER).isPresent() || settings.find(OAUTH_URL).isPresent()) {
+      all.put(USER, settings.find(USER).orElse(from(settings)));
+      all.putAll(
+          settings.find(OAUTH_URL).isPresent()
+              ? oauth(settings)
+              : Map.of(PASSWORD, password(settings)));
       if (all.get(ENCRYPTION).equals("none") && !LOOPBACK_HOSTS.contains(host.get())) {
         throw new StartupException(
             ENCRYPTION
@@ -47,6 +56,34 @@ public final class MailSettings {
       }
     }
     return Map.copyOf(all);
+  }
+
+  private static Map<String, String> oauth(LauncherSettings settings) throws StartupException {
+    String url = settings.require(OAUTH_URL, HOST);
+    if (!url.matches("https://[^\\s]+|http://(localhost|127\\.0\\.0\\.1)[:/][^\\s]*")) {
+      throw new StartupException(OAUTH_URL + " must be an https URL. It is \"" + url + "\".");
+    }
+    return Map.of(
+        OAUTH_URL,
+        url,
+        OAUTH_CLIENT,
+        settings.require(OAUTH_CLIENT, OAUTH_URL),
+        OAUTH_SECRET,
+        settings.require(OAUTH_SECRET, OAUTH_URL),
+        OAUTH_SCOPE,
+        settings.find(OAUTH_SCOPE).orElse("https://outlook.office365.com/.default"));
+  }
+
+  /** Exchange Online accepts 30 emails a minute from one mailbox. */
+  private static Optional<String> rate(LauncherSettings settings, String host)
+      throws StartupException {
+    Optional<String> rate = settings.find(RATE);
+    if (rate.filter(value -> !value.matches("[1-9][0-9]{0,4}")).isPresent()) {
+      throw new StartupException(
+          RATE + " must be a number of emails a minute. It is \"" + rate.get() + "\".");
+    }
+    boolean exchange = host.matches("(?i).*\\.(office365|outlook)\\.com");
+    return rate.or(() -> exchange ? Optional.of("30") : Optional.empty());
   }
 
   private static String encryption(LauncherSettings settings) throws StartupException {

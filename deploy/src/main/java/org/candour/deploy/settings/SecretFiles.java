@@ -18,6 +18,7 @@ final class SecretFiles {
           "candour.db.owner.password",
           "candour.db.password",
           "candour.files.store.secret",
+          "candour.mail.oauth.secret",
           "candour.mail.password",
           "candour.programs.secret",
           "candour.sign-in.secret",

@@ -49,11 +49,13 @@ record WebhookDeliveryRun(WebhookOutbox outbox, WebhookHttpClient request, URI s
   private void deliver(WebhookMessage message) {
     String body = message.body(service);
     try {
-      int status = request.post(message.address(), message.headers(body, Instant.now()), body);
+      WebhookHttpClient.Answer answer =
+          request.post(message.address(), message.headers(body, Instant.now()), body);
+      int status = answer.status();
       if (status >= FIRST_SUCCESS_STATUS && status < FIRST_REDIRECT_STATUS) {
         outbox.markSent(message);
       } else {
-        outbox.markFailed(message, WebhookFailure.ofStatus(status));
+        outbox.markFailed(message, WebhookFailure.ofStatus(status), answer.retryAfter());
       }
     } catch (WebhookHttpClient.PrivateAddressException inside) {
       outbox.markFailed(message, WebhookFailure.INSIDE);

@@ -1,41 +1,49 @@
 package org.candour.deploy.webhooks;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.TlsConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.utils.DateUtils;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.Header;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.util.Timeout;
 import org.candour.application.webhooks.SsrfGuard;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A minimal HTTP client that posts a webhook.
- *
- * <p>Connects to the IP address that passed the SSRF check. The JDK clients resolve the host again,
- * which allows DNS rebinding. Reads only the response status and follows no redirects.
+ * Posts a webhook. It connects to the IP addresses that passed the SSRF check, so the name cannot
+ * be rebound in between. It reads no response body and follows no redirects.
  *
  * @param timeout the overall timeout
  */
-record WebhookHttpClient(SsrfGuard guard, SSLSocketFactory tls, Duration timeout) {
-  private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})( .*)?");
-  private static final int LONGEST_LINE = 8_192;
-  private static final int FINAL = 200;
-  private static final int HTTPS = 443;
-  private static final int HTTP = 80;
+record WebhookHttpClient(SsrfGuard guard, SSLContext tls, Duration timeout) {
+  private static final Http1Config LIMITS =
+      Http1Config.custom().setMaxLineLength(8_192).setMaxHeaderCount(200).build();
 
   /** Thrown, before anything is sent, when the host resolves to a private address. */
-  static final class PrivateAddressException extends IOException {
+  static final class PrivateAddressException extends UnknownHostException {
     private static final long serialVersionUID = 1L;
 
     PrivateAddressException() {
@@ -44,126 +52,90 @@ record WebhookHttpClient(SsrfGuard guard, SSLSocketFactory tls, Duration timeout
   }
 
   /**
-   * Sends the request and returns the response status.
+   * The receiver's answer.
+   *
+   * @param retryAfter how long it asks the sender to wait; zero if it does not say
+   */
+  record Answer(int status, Duration retryAfter) {}
+
+  /**
+   * Sends the request.
    *
    * @throws PrivateAddressException if the SSRF check rejects the host
    * @throws IOException if no response was received
    */
-  int post(URI to, Map<String, String> headers, String body) throws IOException {
-    long until = System.nanoTime() + timeout.toNanos();
-    try (Socket plain = connect(to, until);
-        Socket socket = isEncrypted(to) ? startTls(plain, to, until) : plain) {
-      byte[] content = body.getBytes(StandardCharsets.UTF_8);
-      ByteArrayOutputStream all = new ByteArrayOutputStream();
-      all.writeBytes(head(to, headers, content.length).getBytes(StandardCharsets.US_ASCII));
-      all.writeBytes(content);
-      socket.getOutputStream().write(all.toByteArray());
-      socket.getOutputStream().flush();
-      return status(socket, until);
+  Answer post(URI to, Map<String, String> headers, String body) throws IOException {
+    HttpPost post = new HttpPost(URI.create(to.toASCIIString()));
+    headers.forEach(post::setHeader);
+    post.setEntity(
+        new ByteArrayEntity(
+            body.getBytes(StandardCharsets.UTF_8), ContentType.create("application/json")));
+    // The socket timeouts alone would let a receiver stall delivery by answering byte by byte.
+    CompletableFuture<Boolean> timer = new CompletableFuture<>();
+    var unused =
+        timer
+            .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+            .exceptionally(late -> post.cancel());
+    try (CloseableHttpClient client = client(to.getHost())) {
+      ClassicHttpResponse response = client.executeOpen(null, post, null);
+      Answer answer =
+          new Answer(response.getCode(), retryAfter(response.getFirstHeader("Retry-After")));
+      post.cancel(); // closing the response would read its body, which may never end
+      return answer;
+    } catch (IllegalStateException cancelled) {
+      throw new IOException("Request timed out", cancelled);
+    } finally {
+      timer.complete(true);
     }
   }
 
-  private static boolean isEncrypted(URI to) {
-    return "https".equalsIgnoreCase(to.getScheme());
+  private CloseableHttpClient client(String host) {
+    Timeout limit = Timeout.of(timeout);
+    return HttpClients.custom()
+        .setConnectionManager(
+            PoolingHttpClientConnectionManagerBuilder.create()
+                .setDnsResolver(
+                    new SystemDefaultDnsResolver() {
+                      @Override
+                      public InetAddress[] resolve(String unused) throws UnknownHostException {
+                        return allowedAddresses(host);
+                      }
+                    })
+                .setTlsSocketStrategy(new DefaultClientTlsStrategy(tls))
+                .setConnectionFactory(new ManagedHttpClientConnectionFactory(LIMITS, null, null))
+                .setDefaultConnectionConfig(
+                    ConnectionConfig.custom()
+                        .setConnectTimeout(limit)
+                        .setSocketTimeout(limit)
+                        .build())
+                .setDefaultTlsConfig(TlsConfig.custom().setHandshakeTimeout(limit).build())
+                .build())
+        .setUserAgent("Candour")
+        .disableRedirectHandling()
+        .disableAutomaticRetries()
+        .disableCookieManagement()
+        .disableContentCompression()
+        .disableAuthCaching()
+        .build();
   }
 
-  private static int port(URI to) {
-    return to.getPort() >= 0 ? to.getPort() : isEncrypted(to) ? HTTPS : HTTP;
+  private InetAddress[] allowedAddresses(String host) throws UnknownHostException {
+    InetAddress[] all = InetAddress.getAllByName(host);
+    if (Stream.of(all).anyMatch(address -> guard.refuses(host, address))) {
+      throw new PrivateAddressException();
+    }
+    return all;
   }
 
-  private Socket connect(URI to, long until) throws IOException {
-    InetAddress[] all = InetAddress.getAllByName(to.getHost());
-    for (InetAddress address : all) {
-      if (guard.refuses(to.getHost(), address)) {
-        throw new PrivateAddressException();
-      }
+  /** Reads a number of seconds or a date. */
+  private static Duration retryAfter(@Nullable Header header) {
+    String value = header == null || header.getValue() == null ? "" : header.getValue().strip();
+    if (value.matches("[0-9]{1,9}")) {
+      return Duration.ofSeconds(Long.parseLong(value));
     }
-    IOException lastFailure = new IOException("Host has no IP address");
-    for (InetAddress address : all) {
-      Socket socket = new Socket(Proxy.NO_PROXY);
-      try {
-        socket.connect(new InetSocketAddress(address, port(to)), remainingMillis(until));
-        return socket;
-      } catch (IOException e) {
-        socket.close();
-        lastFailure = e;
-      }
-    }
-    throw lastFailure;
-  }
-
-  /** Starts TLS and verifies the certificate against the webhook's host name. */
-  private Socket startTls(Socket plain, URI to, long until) throws IOException {
-    plain.setSoTimeout(remainingMillis(until));
-    SSLSocket socket = (SSLSocket) tls.createSocket(plain, to.getHost(), port(to), true);
-    SSLParameters strict = socket.getSSLParameters();
-    strict.setEndpointIdentificationAlgorithm("HTTPS");
-    socket.setSSLParameters(strict);
-    socket.startHandshake();
-    return socket;
-  }
-
-  private static String head(URI to, Map<String, String> headers, int length) {
-    URI plain = URI.create(to.toASCIIString());
-    String path =
-        plain.getRawPath() == null || plain.getRawPath().isEmpty() ? "/" : plain.getRawPath();
-    StringBuilder head = new StringBuilder("POST ").append(path);
-    if (plain.getRawQuery() != null) {
-      head.append('?').append(plain.getRawQuery());
-    }
-    head.append(" HTTP/1.1\r\nHost: ").append(plain.getHost());
-    if (plain.getPort() >= 0) {
-      head.append(':').append(plain.getPort());
-    }
-    head.append("\r\nUser-Agent: Candour\r\nContent-Type: application/json\r\nContent-Length: ");
-    head.append(length).append("\r\nConnection: close\r\n");
-    headers.forEach((name, value) -> head.append(name).append(": ").append(value).append("\r\n"));
-    return head.append("\r\n").toString();
-  }
-
-  /** Reads the final status, skipping interim 1xx responses. */
-  private static int status(Socket socket, long until) throws IOException {
-    while (true) {
-      Matcher status = STATUS.matcher(line(socket, until));
-      if (!status.matches()) {
-        throw new IOException("Response is not HTTP");
-      }
-      int code = Integer.parseInt(status.group(1));
-      if (code >= FINAL) {
-        return code;
-      }
-      while (!line(socket, until).isEmpty()) {
-        // discard the interim response's headers
-      }
-    }
-  }
-
-  private static String line(Socket socket, long until) throws IOException {
-    InputStream in = socket.getInputStream();
-    ByteArrayOutputStream line = new ByteArrayOutputStream();
-    while (line.size() < LONGEST_LINE) {
-      socket.setSoTimeout(remainingMillis(until));
-      int nextByte = in.read();
-      if (nextByte < 0) {
-        throw new IOException("Truncated response");
-      }
-      if (nextByte == '\n') {
-        return line.toString(StandardCharsets.ISO_8859_1).replaceFirst("\r$", "");
-      }
-      line.write(nextByte);
-    }
-    throw new IOException("Response line too long");
-  }
-
-  /**
-   * Returns the milliseconds until the overall deadline, so that a server that responds byte by
-   * byte cannot stall delivery.
-   */
-  private static int remainingMillis(long until) throws SocketTimeoutException {
-    long left = Duration.ofNanos(until - System.nanoTime()).toMillis();
-    if (left <= 0) {
-      throw new SocketTimeoutException("Request timed out");
-    }
-    return (int) left;
+    return Optional.ofNullable(DateUtils.parseStandardDate(value))
+        .map(then -> Duration.between(Instant.now(), then))
+        .filter(wait -> !wait.isNegative())
+        .orElse(Duration.ZERO);
   }
 }

@@ -2,10 +2,11 @@ package org.candour.deploy.webhooks;
 
 import jakarta.inject.Inject;
 import java.net.URI;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLContext;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.webhooks.SsrfGuard;
 import org.candour.application.webhooks.WebhookOutbox;
@@ -51,9 +52,16 @@ public class WebhookJob implements Job {
 
   @Override
   public void run() {
-    SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
     new WebhookDeliveryRun(
-            outbox, new WebhookHttpClient(guard, tls, TIMEOUT), service.orElseThrow())
+            outbox, new WebhookHttpClient(guard, tls(), TIMEOUT), service.orElseThrow())
         .deliver(outbox.acquirePartnerships(node, LEASE));
+  }
+
+  private static SSLContext tls() {
+    try {
+      return SSLContext.getDefault();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("TLS is not available", e);
+    }
   }
 }

@@ -12,12 +12,15 @@ import biweekly.ICalendar;
 import biweekly.component.VEvent;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import com.sun.net.httpserver.HttpServer;
+import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +33,8 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -209,8 +214,11 @@ class SmtpConnectionTest {
     }
 
     @Override
-    public String data(InputStream data) throws java.io.IOException {
+    public String data(InputStream data) throws java.io.IOException, RejectException {
       data.readAllBytes();
+      if (taken.remove("over@example.org")) {
+        throw new RejectException(554, "5.2.0 The sender is over its daily limit");
+      }
       return null;
     }
 
@@ -231,7 +239,7 @@ class SmtpConnectionTest {
         SmtpConnection.connect(
             server(choosy.getPortAllocated(), "none", Optional.empty()), none())) {
       List<Optional<MailFailure>> answers = new ArrayList<>();
-      for (String to : List.of("ann", "gone", "full", "ben")) {
+      for (String to : List.of("ann", "gone", "full", "over", "ben")) {
         answers.add(relay.send(mail(to + "@example.org", Optional.empty())));
       }
       assertEquals(
@@ -239,6 +247,7 @@ class SmtpConnectionTest {
               Optional.empty(),
               Optional.of(MailFailure.REFUSED),
               Optional.of(MailFailure.NOT_NOW),
+              Optional.of(MailFailure.SENDER_REFUSED),
               Optional.empty()),
           answers);
       assertEquals(List.of("ann@example.org", "ben@example.org"), taken);
@@ -250,6 +259,79 @@ class SmtpConnectionTest {
     } finally {
       choosy.stop();
     }
+  }
+
+  @Test
+  void signs_in_with_an_oauth_token_until_the_secret_expires() throws Exception {
+    List<String> requests = new CopyOnWriteArrayList<>();
+    HttpServer issuer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    issuer.createContext(
+        "/",
+        exchange -> {
+          String form =
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+          requests.add(form);
+          boolean valid = form.contains("client_secret=current");
+          byte[] body =
+              (valid
+                      ? "{\"access_token\": \"t0ken\", \"token_type\": \"Bearer\", \"expires_in\": 3599}"
+                      : "{\"error\": \"invalid_client\"}")
+                  .getBytes(StandardCharsets.UTF_8);
+          exchange.getResponseHeaders().set("Content-Type", "application/json");
+          exchange.sendResponseHeaders(valid ? 200 : 401, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    issuer.start();
+    GreenMail green = new GreenMail(new ServerSetup(0, HERE, ServerSetup.PROTOCOL_SMTP));
+    green.start();
+    green.setUser("candour@example.org", "candour@example.org", "t0ken");
+    Function<String, SmtpServerConfig> withSecret =
+        secret ->
+            server(
+                green.getSmtp().getPort(),
+                "none",
+                Optional.of(
+                    new SmtpServerConfig.Login(
+                        "candour@example.org",
+                        "",
+                        Optional.of(
+                            new OAuthTokenSource(
+                                URI.create("http://" + HERE + ":" + issuer.getAddress().getPort()),
+                                "candour",
+                                secret,
+                                "mail/.default",
+                                Duration.ofSeconds(10))))));
+    try {
+      SmtpServerConfig current = withSecret.apply("current");
+      for (int run = 0; run < 2; run++) {
+        try (SmtpConnection relay = SmtpConnection.connect(current, none())) {
+          assertEquals(Optional.empty(), relay.send(mail("ann@example.org", Optional.empty())));
+        }
+      }
+      assertThat(requests).singleElement().asString().contains("grant_type=client_credentials");
+      assertThrows(
+          AuthenticationFailedException.class,
+          () -> SmtpConnection.connect(withSecret.apply("expired"), none()));
+      green.setUser("candour@example.org", "candour@example.org", "another");
+      assertThrows(
+          AuthenticationFailedException.class, () -> SmtpConnection.connect(current, none()));
+    } finally {
+      green.stop();
+      issuer.stop(0);
+    }
+  }
+
+  @Test
+  void waits_while_the_last_minute_has_had_its_share() {
+    Instant[] now = {STARTS.start()};
+    SendRate rate = new SendRate(2, () -> now[0]);
+    rate.count();
+    now[0] = now[0].plusSeconds(59);
+    rate.count();
+    assertThat(rate.allowsAnother()).isFalse();
+    now[0] = now[0].plusSeconds(1);
+    assertThat(rate.allowsAnother()).isTrue();
   }
 
   @Test

@@ -102,6 +102,9 @@ public final class FakeWebhookReceiver implements AutoCloseable {
           new ReceivedRequest(
               exchange.getRequestURI().toString(), exchange.getRequestHeaders(), body));
       exchange.getResponseHeaders().set("Location", "/elsewhere");
+      if (status == 429) {
+        exchange.getResponseHeaders().set("Retry-After", "7200");
+      }
       exchange.sendResponseHeaders(status, -1);
     }
   }

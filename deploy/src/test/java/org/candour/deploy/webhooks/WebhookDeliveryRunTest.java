@@ -24,7 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
+import org.apache.hc.core5.ssl.SSLContexts;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
@@ -78,8 +78,7 @@ class WebhookDeliveryRunTest {
   }
 
   private static WebhookHttpClient request(SsrfGuard guard) {
-    return new WebhookHttpClient(
-        guard, (SSLSocketFactory) SSLSocketFactory.getDefault(), Duration.ofSeconds(2));
+    return new WebhookHttpClient(guard, SSLContexts.createDefault(), Duration.ofSeconds(2));
   }
 
   private static void runJob(InstallationFixture own, Instant now, SsrfGuard guard) {
@@ -185,7 +184,29 @@ class WebhookDeliveryRunTest {
       WebhooksView left = service(own, later, ALLOWING).view(WHO).orElseThrow();
       assertTrue(left.undelivered().get(0).why().contains("internal network"), left::toString);
       assertEquals(1, service(own, later, ALLOWING).failed(WHO));
+
+      heedsRetryAfterAndGone(own, server, later.plusSeconds(180));
     }
+  }
+
+  private static void heedsRetryAfterAndGone(
+      InstallationFixture own, FakeWebhookReceiver server, Instant now) {
+    refer(own, CASES + 1);
+    refer(own, CASES + 2);
+    int before = server.received().size();
+    server.respondWith(429);
+    runJob(own, now, ALLOWING);
+    runJob(own, now.plus(Duration.ofMinutes(110)), ALLOWING);
+    assertEquals(before + 1, server.received().size(), "it asked for two hours");
+
+    server.respondWith(410);
+    runJob(own, now.plus(Duration.ofHours(3)), ALLOWING);
+    runJob(own, now.plus(Duration.ofHours(9)), ALLOWING);
+    assertEquals(before + 2, server.received().size(), "nothing follows a 410");
+    String undelivered =
+        service(own, now, ALLOWING).view(WHO).orElseThrow().undelivered().toString();
+    assertTrue(undelivered.contains("HTTP status 410"), undelivered);
+    assertTrue(undelivered.contains("The integration is paused because"), undelivered);
   }
 
   @Test
@@ -208,7 +229,7 @@ class WebhookDeliveryRunTest {
   void follows_no_redirect() throws Exception {
     try (FakeWebhookReceiver server = FakeWebhookReceiver.start()) {
       server.respondWith(302);
-      assertEquals(302, request(ALLOWING).post(server.url(), Map.of(), "{}"));
+      assertEquals(302, request(ALLOWING).post(server.url(), Map.of(), "{}").status());
       assertEquals(1, server.received().size());
     }
   }
@@ -244,10 +265,10 @@ class WebhookDeliveryRunTest {
     SSLContext certified = FakeWebhookReceiver.certified("localhost");
     try (FakeWebhookReceiver server = FakeWebhookReceiver.encrypted(certified)) {
       WebhookHttpClient trusting =
-          new WebhookHttpClient(ALLOWING, certified.getSocketFactory(), Duration.ofSeconds(5));
+          new WebhookHttpClient(ALLOWING, certified, Duration.ofSeconds(5));
       URI right = URI.create("https://localhost:" + server.port() + "/told?key=a");
       URI other = URI.create("https://127.0.0.1:" + server.port() + "/told");
-      assertEquals(200, trusting.post(right, Map.of("webhook-id", "m1"), "{}"));
+      assertEquals(200, trusting.post(right, Map.of("webhook-id", "m1"), "{}").status());
       assertEquals("/told?key=a", server.received().get(0).path());
       assertThrows(IOException.class, () -> trusting.post(other, Map.of(), "{}"));
       assertThrows(IOException.class, () -> request(ALLOWING).post(right, Map.of(), "{}"));

@@ -26,8 +26,8 @@ record FileRemover(PartnershipId p, Store store, FileStorageConfig storage) {
       return;
     }
     try {
-      for (int number = 0; elsewhere.isPresent() && number < pieces; number++) {
-        elsewhere.get().remove(p, id, number);
+      if (elsewhere.isPresent()) {
+        elsewhere.get().removeAll(p, id, pieces);
       }
       store.inTransactionWithRetry(tx -> tx.repository(FileRepository.class).remove(p, id));
     } catch (IOException e) {

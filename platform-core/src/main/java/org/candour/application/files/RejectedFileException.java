@@ -31,6 +31,12 @@ final class RejectedFileException extends Exception {
         "Split it, or save it with smaller images, and try again.");
   }
 
+  static RejectedFileException tooLargeToScan(String name) {
+    return new RejectedFileException(
+        "“" + name + "” is too large to check for viruses.",
+        "Split it, or save it with smaller images, and try again.");
+  }
+
   static RejectedFileException unsupportedType(String name) {
     return new RejectedFileException(
         "“" + name + "” is not a file type that can be attached.",

@@ -181,6 +181,9 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
       if (answer.found().isPresent()) {
         throw RejectedFileException.harmful(name, answer.found().get());
       }
+      if (answer.tooLarge()) {
+        throw RejectedFileException.tooLargeToScan(name);
+      }
       return answer.answered() ? Scan.CLEAN : Scan.WAITS;
     }
 

@@ -60,6 +60,12 @@ public record OutboxDelivery(Store store, InstantSource clock) {
    */
   public Optional<Instant> markFailed(
       PartnershipId partnership, String id, String why, boolean permanent) {
+    return markFailed(partnership, id, why, permanent, Duration.ZERO);
+  }
+
+  /** Records a failed delivery whose retry must wait at least this long. */
+  public Optional<Instant> markFailed(
+      PartnershipId partnership, String id, String why, boolean permanent, Duration wait) {
     return store.inIdempotentTransaction(
         tx -> {
           Instant now = Clocks.now(clock, partnership, tx);
@@ -68,7 +74,8 @@ public record OutboxDelivery(Store store, InstantSource clock) {
                   ? Optional.empty()
                   : tx.repository(OutboxRepository.class).of(partnership, id).stream()
                       .findFirst()
-                      .flatMap(row -> RetrySchedule.next(row, now));
+                      .flatMap(row -> RetrySchedule.next(row, now))
+                      .map(due -> due.isBefore(now.plus(wait)) ? now.plus(wait) : due);
           next.ifPresentOrElse(
               then -> tx.repository(OutboxRepository.class).retryLater(partnership, id, why, then),
               () -> end(tx, partnership, id, OutboxRow.State.FAILED, why, now));

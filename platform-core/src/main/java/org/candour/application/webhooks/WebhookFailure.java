@@ -20,6 +20,13 @@ public record WebhookFailure(String code, boolean last, boolean isPermanent) {
   /** The URL was encrypted with a different key. */
   static final String SEALED = "sealed";
 
+  /** The receiver said that its address no longer exists. */
+  static final String GONE_CODE = "gone";
+
+  /** The message is held back because an earlier one found the address gone. */
+  static final String PAUSED = "paused";
+
+  private static final int GONE = 410;
   private static final Pattern ANSWERED = Pattern.compile("answered ([0-9]{3})");
   private static final int REQUEST_TIMEOUT = 408;
   private static final int TOO_MANY_REQUESTS = 429;
@@ -29,7 +36,9 @@ public record WebhookFailure(String code, boolean last, boolean isPermanent) {
   public static WebhookFailure ofStatus(int status) {
     boolean unavailable =
         status == REQUEST_TIMEOUT || status == TOO_MANY_REQUESTS || status >= SERVER_ERROR;
-    return new WebhookFailure("answered " + status, false, unavailable);
+    return status == GONE
+        ? new WebhookFailure(GONE_CODE, true, false)
+        : new WebhookFailure("answered " + status, false, unavailable);
   }
 
   /** Returns the message for a stored failure code. */
@@ -44,6 +53,10 @@ public record WebhookFailure(String code, boolean last, boolean isPermanent) {
       case "inside" ->
           "The address is on this service’s internal network, which is blocked. The"
               + " service operator can allow it.";
+      case GONE_CODE ->
+          "The receiving system says that its address no longer exists (HTTP status 410), so the"
+              + " integration is paused. Remove it, or send this again to resume it.";
+      case PAUSED -> "The integration is paused because its address no longer exists.";
       case SEALED ->
           "The address cannot be decrypted because the service’s key has changed. Remove"
               + " the integration and add it again.";

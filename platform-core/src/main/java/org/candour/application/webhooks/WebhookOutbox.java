@@ -30,6 +30,9 @@ import org.candour.engine.Engine;
 @SingletonBean
 public class WebhookOutbox {
   private static final String LEASE = "callbacks";
+  private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+  private static final Duration PAUSE_CHECK = Duration.ofHours(1);
+  private static final int FAILURES_READ = 200;
 
   private final Store store;
   private final ReferenceDataCache cache;
@@ -91,6 +94,11 @@ public class WebhookOutbox {
         tx.repository(WebhookRepository.class).all(partnership).stream()
             .filter(webhookRow -> webhookRow.id().equals(row.webhookId()))
             .findFirst();
+    if (callback.isPresent() && isGone(row, partnership, tx)) {
+      tx.repository(OutboxRepository.class)
+          .retryLater(partnership, row.mail(), WebhookFailure.PAUSED, now.plus(PAUSE_CHECK));
+      return Optional.empty();
+    }
     Optional<RecordedChange> told =
         callback.flatMap(webhookRow -> visibleChange(row, webhookRow, data, partnership, tx, now));
     Optional<WebhookCipher.Decrypted> opened =
@@ -117,6 +125,19 @@ public class WebhookOutbox {
                         row.kind(),
                         recordedChange.at(),
                         recordedChange.reference())));
+  }
+
+  /** A webhook is paused while a message that found its address gone has not been sent again. */
+  private static boolean isGone(OutboxRow row, PartnershipId partnership, Store.Tx tx) {
+    return tx
+        .repository(OutboxRepository.class)
+        .undeliveredWebhooks(partnership, FAILURES_READ)
+        .stream()
+        .anyMatch(
+            other ->
+                other.webhookId().equals(row.webhookId())
+                    && other.state() == OutboxRow.State.FAILED
+                    && other.failureCode().equals(WebhookFailure.GONE_CODE));
   }
 
   /** The time a change was recorded, and its case. */
@@ -160,10 +181,16 @@ public class WebhookOutbox {
    * that webhook's other messages are paused until the retry.
    */
   public void markFailed(WebhookMessage message, WebhookFailure failure) {
+    markFailed(message, failure, Duration.ZERO);
+  }
+
+  /** Records a failed delivery after which the receiver asked for a pause, of a day at most. */
+  public void markFailed(WebhookMessage message, WebhookFailure failure, Duration retryAfter) {
     PartnershipId partnership = message.partnership();
+    Duration wait = retryAfter.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : retryAfter;
     sending()
-        .markFailed(partnership, message.id(), failure.code(), failure.last())
-        .filter(next -> failure.isPermanent())
+        .markFailed(partnership, message.id(), failure.code(), failure.last(), wait)
+        .filter(next -> failure.isPermanent() || !wait.isZero())
         .ifPresent(
             next ->
                 store.inTransactionWithRetry(

@@ -2,97 +2,185 @@ package org.candour.persistence.s3;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.logging.Logger;
 import org.candour.application.store.files.ChunkStore;
+import org.candour.application.store.files.FileStoreUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
+import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.InstanceProfileCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Stores encrypted file chunks in an S3-compatible bucket, keyed by partnership, file and chunk
  * number. The bucket never holds encryption keys.
  */
 public final class S3ChunkStore implements ChunkStore {
-  private static final int HTTP_OK = 200;
-  private static final int HTTP_NOT_FOUND = 404;
-  private static final int HTTP_NO_CONTENT = 204;
-  private static final int HTTP_SERVER_ERROR = 500;
-  private static final int MAX_ATTEMPTS = 3;
+  private static final Logger LOG = Logger.getLogger(S3ChunkStore.class.getName());
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
+  private static final int MAX_ATTEMPTS = 7;
+  private static final int FORBIDDEN = 403;
+  private static final int NOT_FOUND = 404;
+  private static final int SERVER_ERROR = 500;
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(5))
-          .build();
-  private final URI address;
-  private final AwsV4Signer signature;
+  private final S3Client client;
+  private final String prefix;
 
-  /** Creates a client for the bucket at this URL, which must have no trailing slash. */
-  public S3ChunkStore(URI address, String region, String id, String secret) {
-    this.address = address;
-    this.signature = new AwsV4Signer(region, id, secret);
+  /** Creates a client that signs with these keys. The URL must have no trailing slash. */
+  public static S3ChunkStore withKeys(URI address, String region, String id, String secret) {
+    return new S3ChunkStore(address, region, keys(id, secret), TIME_LIMIT);
+  }
+
+  /** Creates a client that uses the role of its container or instance. */
+  public static S3ChunkStore withInstanceRole(URI address, String region) {
+    return new S3ChunkStore(
+        address,
+        region,
+        AwsCredentialsProviderChain.of(
+            ContainerCredentialsProvider.create(), InstanceProfileCredentialsProvider.create()),
+        TIME_LIMIT);
+  }
+
+  static AwsCredentialsProvider keys(String id, String secret) {
+    return StaticCredentialsProvider.create(AwsBasicCredentials.create(id, secret));
+  }
+
+  /** Creates a client for which the time limit covers a whole call, with its retries. */
+  S3ChunkStore(URI address, String region, AwsCredentialsProvider credentials, Duration timeLimit) {
+    Duration attempt = timeLimit.dividedBy(3);
+    BackoffStrategy backoff =
+        BackoffStrategy.exponentialDelayHalfJitter(
+            timeLimit.dividedBy(150), timeLimit.dividedBy(8));
+    prefix = address.getPath().replaceFirst("^/", "");
+    // Everything is explicit, so that the SDK reads no profile and asks no metadata service.
+    client =
+        S3Client.builder()
+            .endpointOverride(URI.create(address.getScheme() + "://" + address.getRawAuthority()))
+            .region(Region.of(region))
+            .credentialsProvider(credentials)
+            .defaultsMode(DefaultsMode.STANDARD)
+            .serviceConfiguration(
+                s3 -> s3.pathStyleAccessEnabled(true).chunkedEncodingEnabled(false))
+            // Not every compatible store knows the newer checksums.
+            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+            .httpClientBuilder(
+                UrlConnectionHttpClient.builder().connectionTimeout(attempt).socketTimeout(attempt))
+            .overrideConfiguration(
+                settings ->
+                    settings
+                        .defaultProfileFile(ProfileFile.aggregator().build())
+                        .apiCallTimeout(timeLimit)
+                        .apiCallAttemptTimeout(attempt)
+                        .retryStrategy(
+                            AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                .maxAttempts(MAX_ATTEMPTS)
+                                .backoffStrategy(backoff)
+                                .throttlingBackoffStrategy(backoff)
+                                .build()))
+            .build();
+  }
+
+  /**
+   * A chunk's path, split for the SDK. If the host name selects the bucket, the first segment is
+   * really part of the key, which gives the same request.
+   */
+  private record Location(String bucket, String key) {}
+
+  private Location locate(PartnershipId partnership, String file, int number) {
+    String[] parts =
+        ((prefix.isEmpty() ? "" : prefix + "/") + partnership + "/" + file + "/" + number)
+            .split("/", 2);
+    return new Location(parts[0], parts[1]);
   }
 
   @Override
   public void put(PartnershipId partnership, String file, int number, ByteString chunk)
       throws IOException {
-    send("PUT", partnership, file, number, chunk.array(), HTTP_OK);
+    Location at = locate(partnership, file, number);
+    byte[] bytes = chunk.array();
+    try {
+      // A bucket with Object Lock requires a checksum.
+      client.putObject(
+          put -> put.bucket(at.bucket()).key(at.key()).contentMD5(Md5Utils.md5AsBase64(bytes)),
+          RequestBody.fromBytes(bytes));
+    } catch (SdkException e) {
+      throw failure("PUT", e);
+    }
   }
 
   @Override
   public ByteString get(PartnershipId partnership, String file, int number) throws IOException {
-    return ByteString.of(send("GET", partnership, file, number, new byte[0], HTTP_OK));
+    Location at = locate(partnership, file, number);
+    try {
+      return ByteString.of(
+          client
+              .getObjectAsBytes(get -> get.bucket(at.bucket()).key(at.key()))
+              .asByteArrayUnsafe());
+    } catch (SdkException e) {
+      throw failure("GET", e);
+    }
+  }
+
+  @Override
+  public boolean has(PartnershipId partnership, String file, int number) throws IOException {
+    Location at = locate(partnership, file, number);
+    try {
+      client.headObject(head -> head.bucket(at.bucket()).key(at.key()));
+      return true;
+    } catch (SdkException e) {
+      // Without permission to list the bucket, a missing object is reported as forbidden.
+      if (status(e) == NOT_FOUND || status(e) == FORBIDDEN) {
+        return false;
+      }
+      throw failure("HEAD", e);
+    }
   }
 
   @Override
   public void remove(PartnershipId partnership, String file, int number) throws IOException {
-    send("DELETE", partnership, file, number, new byte[0], HTTP_NO_CONTENT);
-  }
-
-  /** Sends a request, retrying on 5xx responses. All chunk operations are idempotent. */
-  private byte[] send(
-      String method,
-      PartnershipId partnership,
-      String file,
-      int number,
-      byte[] body,
-      int expectedStatus)
-      throws IOException {
-    URI at = URI.create(address + "/" + partnership + "/" + file + "/" + number);
-    int status = 0;
-    for (int tried = 0; tried < MAX_ATTEMPTS; tried++) {
-      HttpResponse<byte[]> response = sendOnce(method, at, body);
-      status = response.statusCode();
-      if (status == expectedStatus
-          || (expectedStatus == HTTP_NO_CONTENT
-              && (status == HTTP_OK || status == HTTP_NOT_FOUND))) {
-        return response.body();
-      }
-      if (status < HTTP_SERVER_ERROR) {
-        break;
-      }
-    }
-    throw new IOException("The S3 store responded to " + method + " with status " + status);
-  }
-
-  private HttpResponse<byte[]> sendOnce(String method, URI at, byte[] body) throws IOException {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(at)
-            .timeout(Duration.ofSeconds(30))
-            .method(
-                method,
-                body.length == 0
-                    ? HttpRequest.BodyPublishers.noBody()
-                    : HttpRequest.BodyPublishers.ofByteArray(body));
-    signature.of(method, at, body, Instant.now()).forEach(request::header);
+    Location at = locate(partnership, file, number);
     try {
-      return http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
+      client.deleteObject(delete -> delete.bucket(at.bucket()).key(at.key()));
+    } catch (SdkException e) {
+      if (status(e) != NOT_FOUND) {
+        throw failure("DELETE", e);
+      }
     }
+  }
+
+  private static int status(SdkException failure) {
+    return failure instanceof AwsServiceException answer ? answer.statusCode() : 0;
+  }
+
+  /** Logs the status and code here, because the log omits the messages of other exceptions. */
+  private static IOException failure(String method, SdkException cause) {
+    String message =
+        cause instanceof AwsServiceException answer
+            ? "The S3 store responded to %s with status %d (%s)"
+                .formatted(method, answer.statusCode(), answer.awsErrorDetails().errorCode())
+            : "The S3 store did not respond to %s (%s)"
+                .formatted(method, cause.getClass().getSimpleName());
+    LOG.warning(message);
+    return status(cause) == 0 || status(cause) >= SERVER_ERROR
+        ? new FileStoreUnavailableException(message)
+        : new IOException(message);
   }
 }

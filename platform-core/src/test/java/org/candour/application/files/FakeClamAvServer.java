@@ -16,6 +16,9 @@ public final class FakeClamAvServer implements AutoCloseable {
   /** The marker word that is reported as a virus. */
   public static final String HARMFUL = "harmful-word";
 
+  /** The size of the largest file that it scans. */
+  static final int LIMIT = 2_000_000;
+
   private final ServerSocket server;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
@@ -48,7 +51,10 @@ public final class FakeClamAvServer implements AutoCloseable {
     for (int length = in.readInt(); length > 0; length = in.readInt()) {
       file.append(new String(in.readNBytes(length), StandardCharsets.ISO_8859_1));
     }
-    String says = file.indexOf(HARMFUL) < 0 ? "OK" : "Own-Test FOUND";
+    String says =
+        file.length() > LIMIT
+            ? "Heuristics.Limits.Exceeded.MaxFileSize FOUND"
+            : file.indexOf(HARMFUL) < 0 ? "OK" : "Own-Test FOUND";
     out.write(("stream: " + says + "\0").getBytes(StandardCharsets.US_ASCII));
   }
 

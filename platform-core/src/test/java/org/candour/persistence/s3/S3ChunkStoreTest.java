@@ -9,9 +9,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Instant;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.candour.application.store.files.FileStoreUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterEach;
@@ -26,12 +29,12 @@ class S3ChunkStoreTest {
 
   private final Map<String, byte[]> kept = new TreeMap<>();
   private HttpServer server;
-  private int failing;
+  private final AtomicInteger failing = new AtomicInteger();
 
   @BeforeEach
   void start() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 5);
-    server.createContext("/files", this::handle);
+    server.createContext("/", this::handle);
     server.start();
   }
 
@@ -40,40 +43,45 @@ class S3ChunkStoreTest {
     server.stop(0);
   }
 
-  private S3ChunkStore bucket(String secret) {
-    URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/files");
-    return new S3ChunkStore(address, "eu-west-2", "candour", secret);
+  private S3ChunkStore bucket(String id) {
+    return bucket(id, "/files");
   }
 
-  /** Responds like an S3 store to requests signed with the key "secret". */
+  private S3ChunkStore bucket(String id, String path) {
+    URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path);
+    return new S3ChunkStore(
+        address, "eu-west-2", S3ChunkStore.keys(id, "key"), Duration.ofSeconds(9));
+  }
+
+  /** Responds like an S3 store to requests signed by the user "secret". */
   private void handle(HttpExchange exchange) throws IOException {
     byte[] body = exchange.getRequestBody().readAllBytes();
-    String stamp = exchange.getRequestHeaders().getFirst("x-amz-date");
-    Instant at =
-        Instant.parse(stamp.replaceFirst("(....)(..)(..)T(..)(..)(..)Z", "$1-$2-$3T$4:$5:$6Z"));
-    URI asked =
-        URI.create("http://" + exchange.getRequestHeaders().getFirst("Host"))
-            .resolve(exchange.getRequestURI());
-    String signed =
-        new AwsV4Signer("eu-west-2", "candour", "secret")
-            .of(exchange.getRequestMethod(), asked, body, at)
-            .get("Authorization");
     String path = exchange.getRequestURI().getPath();
-    if (failing-- > 0) {
-      send(exchange, 503, new byte[0]);
-    } else if (!String.valueOf(signed)
-        .equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-      send(exchange, 403, new byte[0]);
-    } else if (exchange.getRequestMethod().equals("PUT")) {
+    String method = exchange.getRequestMethod();
+    if (failing.getAndDecrement() > 0) {
+      send(exchange, 503, error("SlowDown"));
+    } else if (!exchange
+        .getRequestHeaders()
+        .getFirst("Authorization")
+        .contains("Credential=secret/")) {
+      send(exchange, 403, error("InvalidAccessKeyId"));
+    } else if (method.equals("PUT")) {
       kept.put(path, body);
-      send(exchange, 200, new byte[0]);
-    } else if (exchange.getRequestMethod().equals("DELETE")) {
+      send(
+          exchange,
+          exchange.getRequestHeaders().containsKey("Content-MD5") ? 200 : 400,
+          new byte[0]);
+    } else if (method.equals("DELETE")) {
       kept.remove(path);
       send(exchange, 204, new byte[0]);
     } else {
       byte[] stored = kept.getOrDefault(path, new byte[0]);
-      send(exchange, stored.length == 0 ? 404 : 200, stored);
+      send(exchange, stored.length == 0 ? 404 : 200, method.equals("HEAD") ? new byte[0] : stored);
     }
+  }
+
+  private static byte[] error(String code) {
+    return ("<Error><Code>" + code + "</Code></Error>").getBytes(StandardCharsets.UTF_8);
   }
 
   private static void send(HttpExchange exchange, int status, byte[] body) throws IOException {
@@ -85,7 +93,7 @@ class S3ChunkStoreTest {
   @Test
   void stores_chunks_by_partnership_file_and_number_until_they_are_removed() throws IOException {
     S3ChunkStore bucket = bucket("secret");
-    failing = 2; // these failures are retried
+    failing.set(4); // these failures are retried
     bucket.put(KENT, "f1", 0, PIECE);
     assertEquals("[/files/kent/f1/0]", kept.keySet().toString());
     assertEquals(PIECE, bucket.get(KENT, "f1", 0));
@@ -95,25 +103,30 @@ class S3ChunkStoreTest {
   }
 
   @Test
-  void is_not_reported_healthy_if_it_refuses_requests() {
-    assertThrows(IOException.class, () -> bucket("other").put(KENT, "f1", 0, PIECE));
-    failing = 3;
-    assertThrows(IOException.class, () -> bucket("secret").put(KENT, "f1", 0, PIECE));
+  void uses_the_same_paths_with_a_prefix_or_with_the_bucket_as_the_host() throws IOException {
+    bucket("secret", "/files/live").put(KENT, "f1", 0, PIECE);
+    bucket("secret", "").put(KENT, "f1", 0, PIECE);
+    assertEquals("[/files/live/kent/f1/0, /kent/f1/0]", kept.keySet().toString());
   }
 
-  /** Uses the AWS Signature Version 4 example, with the headers that this client signs. */
   @Test
-  void signs_deterministically_for_a_given_time() {
-    Map<String, String> headers =
-        new AwsV4Signer("us-east-1", "AKIDEXAMPLE", "wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY")
-            .of(
-                "GET",
-                URI.create("https://example.amazonaws.com/"),
-                new byte[0],
-                Instant.parse("2015-08-30T12:36:00Z"));
-    assertEquals("20150830T123600Z", headers.get("x-amz-date"));
+  void removes_the_chunks_of_an_upload_that_was_never_recorded() throws IOException {
+    S3ChunkStore bucket = bucket("secret");
+    for (int number = 0; number < 3; number++) {
+      bucket.put(KENT, "f1", number, PIECE);
+    }
+    bucket.put(KENT, "f2", 0, PIECE);
+    bucket.removeAll(KENT, "f1", 0);
+    assertEquals("[/files/kent/f2/0]", kept.keySet().toString());
+  }
+
+  @Test
+  void names_a_refusal_and_reports_an_outage_as_temporary() {
     assertEquals(
-        "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
-        headers.get("x-amz-content-sha256"));
+        "The S3 store responded to PUT with status 403 (InvalidAccessKeyId)",
+        assertThrows(IOException.class, () -> bucket("other").put(KENT, "f1", 0, PIECE))
+            .getMessage());
+    failing.set(100);
+    assertThrows(FileStoreUnavailableException.class, () -> bucket("secret").get(KENT, "f1", 0));
   }
 }

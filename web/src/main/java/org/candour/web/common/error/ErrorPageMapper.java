@@ -15,6 +15,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.store.DatabaseUnavailableException;
 import org.candour.application.store.WriteConflictException;
+import org.candour.application.store.files.FileStoreUnavailableException;
 import org.candour.http.SanitisedException;
 import org.candour.web.common.TemplateRenderer;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -46,8 +47,8 @@ public class ErrorPageMapper implements ExceptionMapper<Throwable> {
         && known.getResponse().getStatus() < SERVER_ERROR) {
       return mapClientError(known.getResponse());
     }
-    if (unavailable(failure)) {
-      LOG.warning("Database unavailable or timed out");
+    if (unavailable(failure) || FileStoreUnavailableException.caused(failure)) {
+      LOG.warning("Database or file store unavailable or timed out");
       return Response.fromResponse(page(unavailable()))
           .header(HttpHeaders.RETRY_AFTER, DatabaseUnavailableException.SECONDS)
           .build();
