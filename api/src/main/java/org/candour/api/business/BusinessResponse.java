@@ -144,7 +144,7 @@ public record BusinessResponse(
         motion.place(),
         motion.wording(),
         motion.carried(),
-        motion.stands(),
+        motion.effective(),
         motion.count(),
         motion.votes().stream()
             .map(

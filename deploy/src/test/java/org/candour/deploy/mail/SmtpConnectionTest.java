@@ -264,7 +264,8 @@ class SmtpConnectionTest {
   @Test
   void signs_in_with_an_oauth_token_until_the_secret_expires() throws Exception {
     List<String> requests = new CopyOnWriteArrayList<>();
-    HttpServer issuer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    HttpServer issuer =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     issuer.createContext(
         "/",
         exchange -> {

@@ -74,7 +74,7 @@ public record BusinessPassages(BusinessView view) {
               "Motion: " + Sentence.uncapitalise(motion.result()), motion.wording()));
       List<String> lines = new ArrayList<>(motion.caveats());
       lines.addAll(votes(motion.votes(), voter));
-      if (motion.stands()) {
+      if (motion.effective()) {
         lines.add(motion.count());
       }
       passages.add(new Passage.Words(String.join("\n", lines)));

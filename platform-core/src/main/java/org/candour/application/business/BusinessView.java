@@ -76,7 +76,7 @@ public record BusinessView(
    * A motion as it was recorded.
    *
    * @param count how the result follows from the votes
-   * @param stands whether it is in effect: it broke no rule and has not been withdrawn
+   * @param effective whether it is in effect: it broke no rule and has not been withdrawn
    * @param caveats why it is not in effect or cannot be relied on
    */
   public record Motion(
@@ -85,11 +85,11 @@ public record BusinessView(
       boolean carried,
       String count,
       List<CountedVote> votes,
-      boolean stands,
+      boolean effective,
       List<String> caveats) {
 
     public String result() {
-      return !stands ? "Has no effect" : carried ? "Carried" : "Lost";
+      return !effective ? "Has no effect" : carried ? "Carried" : "Lost";
     }
   }
 

@@ -98,7 +98,7 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
   private static List<String> record(ItemRecord record, Body body) {
     List<String> lines = new ArrayList<>();
     for (BusinessView.Motion motion : record.motions()) {
-      if (motion.stands()) {
+      if (motion.effective()) {
         lines.add("Motion " + Sentence.uncapitalise(motion.result()) + ": " + motion.wording());
         lines.addAll(BusinessPassages.votes(motion.votes(), vote -> seatName(body, vote.seat())));
         lines.addAll(motion.caveats());

@@ -3,6 +3,8 @@ package org.candour.application.mail;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -68,5 +70,21 @@ public record MailItem(
   /** Returns a copy that asks for the declarations that the link will lead to first. */
   MailItem withDeclarationFirst() {
     return withOpening("You will be asked to declare any interests before you can see the case.");
+  }
+
+  /** Returns a copy for a risk, audit or report, which must not be called a case. */
+  MailItem aboutMatter(String reference) {
+    UnaryOperator<String> reword =
+        text ->
+            text.replaceAll("[Cc]ase (?=" + Pattern.quote(reference) + ")", "")
+                .replaceAll("(Open the|access to this|complete in this) case\\b", "$1 record");
+    return new MailItem(
+        kind,
+        subject,
+        opening.stream().map(reword).toList(),
+        new Link(reword.apply(link.text()), link.path()),
+        closing.stream().map(reword).toList(),
+        essential,
+        due);
   }
 }

@@ -53,6 +53,15 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
 
   private Optional<MailItem> render(OutboxRow row, CaseRow caseRow) {
     PartnershipData.Loaded loaded = context.data().caseFile(caseRow, context.now());
+    return render(row, caseRow, loaded)
+        .map(
+            item ->
+                loaded.assessment().matter().isPresent()
+                    ? item.aboutMatter(caseRow.reference())
+                    : item);
+  }
+
+  private Optional<MailItem> render(OutboxRow row, CaseRow caseRow, PartnershipData.Loaded loaded) {
     MailKind kind = MailKind.of(row.kind());
     if (kind == MailKind.NOTICE || kind == MailKind.UNDONE) {
       return new PolicyRecipientMailRenderer(

@@ -12,9 +12,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.command.CommissionCommand;
 import org.candour.application.commission.CommissionView;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
-import org.candour.domain.form.FieldKind;
-import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CommissionEvent.CostKind;
@@ -22,7 +19,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
-import org.candour.engine.commission.Costs;
+import org.candour.web.commission.CommissionInputs.Input;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Urls;
 import org.candour.web.form.CommandOptionFields;
@@ -39,13 +36,6 @@ import org.candour.web.form.Question;
  */
 record CommissionForm(
     Kind kind, CaseView view, CommissionView.OfReview review, String entry, FormData data) {
-  private static final String AMOUNT = "amount";
-  private static final String ANSWER = "answer";
-  private static final String KIND = "kind";
-  private static final String COMMITMENT = "commitment";
-  private static final String BY = "by";
-  private static final String NO_COMMITMENT = "none";
-
   /** The forms. */
   enum Kind {
     CANDIDATE("Add a candidate", FlashMessage.CANDIDATE_RECORDED),
@@ -114,7 +104,7 @@ record CommissionForm(
     return entry.matches("[0-9]{1,9}") ? Long.parseLong(entry) : 0;
   }
 
-  private Optional<Candidate> candidate() {
+  Optional<Candidate> candidate() {
     return review.commission().candidate(place());
   }
 
@@ -167,150 +157,8 @@ record CommissionForm(
         .toList();
   }
 
-  private record Input(Field field, boolean required) {}
-
-  private static Input input(
-      String id, String label, String hint, FieldKind kind, boolean required) {
-    return new Input(
-        new Field(
-            id, label, Optional.of(hint).filter(text -> !text.isEmpty()), kind, List.of(), true),
-        required);
-  }
-
-  private static Input choice(
-      String id, String label, String hint, List<Option> options, boolean required) {
-    return new Input(
-        new Field(
-            id,
-            label,
-            Optional.of(hint).filter(text -> !text.isEmpty()),
-            FieldKind.CHOICE,
-            options,
-            false),
-        required);
-  }
-
-  /** Returns the form's own inputs, which come before the policy's questions. */
   private List<Input> inputs() {
-    return switch (kind) {
-      case CANDIDATE -> candidateInputs();
-      case APPOINT -> {
-        boolean needed =
-            !unmetCriteria().isEmpty()
-                || review.commission().hasCheaperThan(candidate().orElseThrow());
-        yield List.of(
-            input(
-                CommissionEvent.REASON,
-                "Why was this candidate chosen?",
-                (needed ? "They do not meet every criterion, or another quote is lower. " : "")
-                    + "The reviewer will not see this.",
-                FieldKind.NARRATIVE,
-                needed));
-      }
-      case END ->
-          List.of(
-              input(
-                  CommissionEvent.REASON,
-                  "Why is the appointment ending?",
-                  "No reviewer will see this.",
-                  FieldKind.NARRATIVE,
-                  true));
-      case BUDGET ->
-          List.of(
-              input(AMOUNT, "Budget", "", FieldKind.MONEY, true),
-              input(
-                  CommissionEvent.DESCRIPTION,
-                  "Who agreed it, and when?",
-                  "",
-                  FieldKind.TEXT,
-                  false));
-      case COST -> costInputs();
-      case REQUEST ->
-          List.of(
-              input(
-                  CommissionEvent.MESSAGE,
-                  "What do you need from the reviewer?",
-                  "",
-                  FieldKind.NARRATIVE,
-                  true),
-              input(BY, "Reply by", "For example, 14 1 2027", FieldKind.DAY, false));
-      case REPLY ->
-          List.of(input(CommissionEvent.MESSAGE, "Your reply", "", FieldKind.NARRATIVE, true));
-    };
-  }
-
-  private List<Input> candidateInputs() {
-    List<Input> inputs = new ArrayList<>();
-    inputs.add(input(CommissionEvent.NAME, "Name", "", FieldKind.TEXT, true));
-    inputs.add(
-        input(
-            CommissionEvent.ADDRESS,
-            "Email address",
-            "We need this to invite them, unless they have been one of your reviewers before.",
-            FieldKind.TEXT,
-            false));
-    inputs.add(input(AMOUNT, "Quote", "", FieldKind.MONEY, true));
-    inputs.add(
-        input(
-            CommissionEvent.NOTES,
-            "Experience and interests",
-            "Include any link with the case or the agencies involved.",
-            FieldKind.NARRATIVE,
-            false));
-    if (!review.step().answers().isEmpty()) {
-      inputs.add(
-          choice(ANSWER, "Which describes this candidate?", "", review.step().answers(), true));
-    }
-    return inputs;
-  }
-
-  private List<Input> costInputs() {
-    List<Input> inputs = new ArrayList<>();
-    inputs.add(
-        choice(
-            KIND,
-            "What are you recording?",
-            "",
-            List.of(
-                new Option(CostKind.COMMITMENT.name(), "A commitment: work that has been ordered"),
-                new Option(CostKind.INVOICE.name(), "An invoice"),
-                new Option(
-                    CostKind.CREDIT.name(),
-                    "A credit: a refund, or part of a commitment that will not be used")),
-            true));
-    inputs.add(input(AMOUNT, "Amount", "", FieldKind.MONEY, true));
-    inputs.add(
-        input(
-            CommissionEvent.DESCRIPTION,
-            "What is it for?",
-            "Include any invoice or order number.",
-            FieldKind.TEXT,
-            true));
-    Costs costs = review.commission().costs();
-    List<Option> commitments = new ArrayList<>();
-    costs
-        .of(CostKind.COMMITMENT)
-        .filter(line -> costs.remainderOf(line) > 0)
-        .forEach(
-            line ->
-                commitments.add(
-                    new Option(
-                        Long.toString(line.place()),
-                        line.description()
-                            + " ("
-                            + new Value.Money(costs.remainderOf(line)).words()
-                            + " not yet invoiced)")));
-    if (!commitments.isEmpty()) {
-      commitments.add(new Option(NO_COMMITMENT, "None: it is an extra cost, or not an invoice"));
-      inputs.add(
-          choice(
-              COMMITMENT,
-              "Which commitment is the invoice for?",
-              "This stops the same cost being counted twice.",
-              commitments,
-              data.is(FormAnswers.ANSWER + KIND, CostKind.INVOICE.name())));
-    }
-    return inputs;
+    return new CommissionInputs(this).all();
   }
 
   private List<PathwayQuestion> policyQuestions() {
@@ -385,7 +233,8 @@ record CommissionForm(
     Map<String, Value> values = ownAnswers().values();
     Function<String, Optional<String>> text =
         id -> Optional.ofNullable(values.get(id)).map(Value::words);
-    long pence = values.get(AMOUNT) instanceof Value.Money money ? money.pence() : 0;
+    long pence =
+        values.get(CommissionInputs.AMOUNT) instanceof Value.Money money ? money.pence() : 0;
     String id = review.id();
     return switch (kind) {
       case CANDIDATE ->
@@ -395,7 +244,7 @@ record CommissionForm(
               text.apply(CommissionEvent.ADDRESS),
               pence,
               text.apply(CommissionEvent.NOTES),
-              text.apply(ANSWER),
+              text.apply(CommissionInputs.ANSWER),
               policyAnswers().values());
       case APPOINT ->
           new CommissionCommand.AppointReviewer(
@@ -406,17 +255,19 @@ record CommissionForm(
       case BUDGET, COST ->
           new CommissionCommand.RecordCost(
               id,
-              text.apply(KIND).map(CostKind::valueOf).orElse(CostKind.BUDGET),
+              text.apply(CommissionInputs.KIND).map(CostKind::valueOf).orElse(CostKind.BUDGET),
               pence,
-              text.apply(COMMITMENT)
-                  .filter(place -> !place.equals(NO_COMMITMENT))
+              text.apply(CommissionInputs.COMMITMENT)
+                  .filter(place -> !place.equals(CommissionInputs.NO_COMMITMENT))
                   .map(Long::parseLong),
               text.apply(CommissionEvent.DESCRIPTION));
       case REQUEST ->
           new CommissionCommand.AskReviewer(
               id,
               text.apply(CommissionEvent.MESSAGE).orElse(""),
-              Optional.ofNullable(values.get(BY)).flatMap(Value::moment).map(EventTime::day));
+              Optional.ofNullable(values.get(CommissionInputs.BY))
+                  .flatMap(Value::moment)
+                  .map(EventTime::day));
       case REPLY ->
           new CommissionCommand.ReplyAsReviewer(
               id, place(), text.apply(CommissionEvent.MESSAGE).orElse(""));

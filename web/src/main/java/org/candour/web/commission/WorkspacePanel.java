@@ -34,7 +34,7 @@ public record WorkspacePanel(
     List<Item> drafts,
     List<Item> reading,
     List<RequestLine> requests) {
-  /** A link, with a line about where it stands. The URL is empty if there is nothing to open. */
+  /** A link, with a line about its status. The URL is empty if there is nothing to open. */
   public record Item(String name, String href, String status) {}
 
   static WorkspacePanel of(

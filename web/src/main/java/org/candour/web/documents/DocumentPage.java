@@ -29,7 +29,7 @@ import org.candour.web.form.Question;
 
 /**
  * View model of one document: its versions, its comments and the forms that the user may use. A
- * list of at most one element stands for an optional part.
+ * list of at most one element represents an optional part.
  *
  * @param versions newest first
  * @param task the step at which it is handed in, if that is the user's to do now
