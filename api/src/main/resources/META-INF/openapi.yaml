@@ -1697,6 +1697,256 @@ paths:
         "422": { $ref: "#/components/responses/Refused" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/overview:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPartnershipOverview
+      tags: [matters]
+      summary: Get the partnership overview
+      description: >
+        Numbers are exact only where the caller can open every case counted. Not found for agency contacts and reviewers.
+      parameters:
+        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PartnershipOverview" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/overview/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPartnershipOverviewWord
+      tags: [matters]
+      summary: Download the overview as a board paper in Word
+      parameters:
+        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
+        - { name: for, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/overview/pdf:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getPartnershipOverviewPdf
+      tags: [matters]
+      summary: Download the overview as a board paper in PDF
+      parameters:
+        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
+        - { name: for, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/overview/reviews:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getReviewLog
+      tags: [matters]
+      summary: List the reviews that were open in a year
+      parameters:
+        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ReviewLog" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/overview/reviews/spreadsheet:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getReviewLogSpreadsheet
+      tags: [matters]
+      summary: Download the review log as a spreadsheet
+      parameters:
+        - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/reports:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listPeriodReports
+      tags: [matters]
+      summary: List the annual and highlight reports
+      description: >
+        To start one, open a matter in its register, with any day of the period as the answer to `period-date`.
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PeriodReports" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/reports/{register}/{period}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: "The id of the report's type of matter.", schema: { type: string, maxLength: 80 } }
+      - { name: period, in: path, required: true, description: "The first month of the year or quarter, such as `2026-04`.", schema: { type: string, maxLength: 7 } }
+    get:
+      operationId: getPeriodReport
+      tags: [matters]
+      summary: Get an annual or highlight report
+      description: >
+        It is drafted from the records even before it is started. Once it is sent for approval, its tables are frozen.
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PeriodReport" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/reports/{register}/{period}/tables/{table}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: "The id of the report's type of matter.", schema: { type: string, maxLength: 80 } }
+      - { name: period, in: path, required: true, description: "The first month of the year or quarter, such as `2026-04`.", schema: { type: string, maxLength: 7 } }
+      - { name: table, in: path, required: true, description: "The table's id.", schema: { type: string, maxLength: 200 } }
+    get:
+      operationId: getPeriodReportTable
+      tags: [matters]
+      summary: Get a table as the records now stand, with the rows behind it
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PeriodReportTable" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/reports/{register}/{period}/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: "The id of the report's type of matter.", schema: { type: string, maxLength: 80 } }
+      - { name: period, in: path, required: true, description: "The first month of the year or quarter, such as `2026-04`.", schema: { type: string, maxLength: 7 } }
+    post:
+      operationId: recordOnPeriodReport
+      tags: [matters]
+      summary: Write or request a section of a report
+      description: >
+        `do` selects the operation. Maximum body size: 128 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/PeriodReportEntry" }
+            example: { do: write-section, section: education, text: Two head teachers joined the board. }
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PeriodReport" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "412": { $ref: "#/components/responses/DraftChanged" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/reports/{register}/{period}/submission:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: "The id of the report's type of matter.", schema: { type: string, maxLength: 80 } }
+      - { name: period, in: path, required: true, description: "The first month of the year or quarter, such as `2026-04`.", schema: { type: string, maxLength: 7 } }
+    post:
+      operationId: sendPeriodReport
+      tags: [matters]
+      summary: Freeze a report and send it for approval
+      description: >
+        Attaches its PDF as the next version of its document and completes the step. Approve and publish it under `/cases/{reference}`.
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/PeriodReport" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "422": { $ref: "#/components/responses/Refused" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/reports/{register}/{period}/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: "The id of the report's type of matter.", schema: { type: string, maxLength: 80 } }
+      - { name: period, in: path, required: true, description: "The first month of the year or quarter, such as `2026-04`.", schema: { type: string, maxLength: 7 } }
+    get:
+      operationId: getPeriodReportWord
+      tags: [matters]
+      summary: Download a report in Word, with small numbers withheld
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/reports/{register}/{period}/pdf:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: register, in: path, required: true, description: "The id of the report's type of matter.", schema: { type: string, maxLength: 80 } }
+      - { name: period, in: path, required: true, description: "The first month of the year or quarter, such as `2026-04`.", schema: { type: string, maxLength: 7 } }
+    get:
+      operationId: getPeriodReportPdf
+      tags: [matters]
+      summary: Download a report as a tagged PDF, with small numbers withheld
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/matters:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -10172,6 +10422,8 @@ components:
             - release-kept
             - report-submitted
             - report-signed-off
+            - report-section-requested
+            - report-figures-frozen
             - draft-circulated
             - draft-commented
             - comment-answered
@@ -10672,6 +10924,164 @@ components:
       additionalProperties: false
       properties:
         tasks: { type: array, items: { $ref: "#/components/schemas/ReportTask" } }
+    PartnershipOverview:
+      type: object
+      required: [year, asAt, coverage, waiting, moreWaiting, changes, charts]
+      additionalProperties: false
+      properties:
+        year: { type: string }
+        asAt: { type: string, format: date }
+        coverage: { type: string, description: "What the totals cover, and whether they are exact." }
+        meetingBody: { type: string }
+        meetingDate: { type: string, format: date }
+        waiting: { type: array, items: { $ref: "#/components/schemas/OverviewItem" } }
+        moreWaiting: { type: integer }
+        changes: { type: array, items: { $ref: "#/components/schemas/OverviewItem" } }
+        charts: { type: array, items: { $ref: "#/components/schemas/OverviewChart" } }
+    OverviewItem:
+      type: object
+      required: [label, title, detail]
+      additionalProperties: false
+      properties:
+        label: { type: string }
+        title: { type: string }
+        detail: { type: string }
+    OverviewChart:
+      type: object
+      required: [topic, headline, columns, rows, note]
+      additionalProperties: false
+      properties:
+        topic: { type: string }
+        headline: { type: string }
+        columns: { type: array, items: { type: string } }
+        rows: { type: array, items: { type: array, items: { type: string } }, description: "A number may be replaced by “withheld” or “fewer than 5”." }
+        note: { type: string }
+    ReviewLog:
+      type: object
+      required: [year, coverage, reviews]
+      additionalProperties: false
+      properties:
+        year: { type: string }
+        coverage: { type: string }
+        reviews: { type: array, items: { $ref: "#/components/schemas/ReviewLogEntry" } }
+    ReviewLogEntry:
+      type: object
+      required: [reference, type, imported, received, outcome, endorsement]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        type: { type: string }
+        imported: { type: boolean }
+        received: { type: string, format: date }
+        decided: { type: string, format: date }
+        outcome: { type: string }
+        endorsement: { type: string }
+        onTime: { type: boolean, description: "Whether it met its first time limit." }
+        signedOff: { type: string, format: date }
+        published: { type: string, format: date }
+    PeriodReports:
+      type: object
+      required: [reports]
+      additionalProperties: false
+      properties:
+        reports: { type: array, items: { $ref: "#/components/schemas/PeriodReportSummary" } }
+    PeriodReportSummary:
+      type: object
+      required: [register, period, name, state]
+      additionalProperties: false
+      properties:
+        register: { type: string }
+        period: { type: string }
+        name: { type: string }
+        reference: { type: string }
+        state: { type: string, enum: [not-started, draft, awaiting-approval, approved, published] }
+    PeriodReport:
+      type: object
+      required: [register, period, name, state, from, to, asAt, sections, differences]
+      additionalProperties: false
+      properties:
+        register: { type: string }
+        period: { type: string }
+        name: { type: string }
+        reference: { type: string, description: "That of its matter, once it is started." }
+        state: { type: string, enum: [not-started, draft, awaiting-approval, approved, published] }
+        from: { type: string, format: date }
+        to: { type: string, format: date }
+        asAt: { type: string, format: date }
+        frozenOn: { type: string, format: date }
+        sections: { type: array, items: { $ref: "#/components/schemas/PeriodReportSection" } }
+        differences: { type: array, items: { type: string }, description: "How the records have come to differ from the frozen tables." }
+    PeriodReportSection:
+      type: object
+      required: [id, name, optional, text, canWrite, tables, gaps]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        name: { type: string }
+        optional: { type: boolean }
+        text: { type: string }
+        revision: { type: integer, format: int64 }
+        writtenBy: { type: string }
+        requestedFrom: { type: string }
+        due: { type: string, format: date }
+        canWrite: { type: boolean }
+        tables: { type: array, items: { $ref: "#/components/schemas/PeriodReportTable" } }
+        gaps: { type: array, items: { type: string }, description: "What it cannot yet evidence." }
+    PeriodReportTable:
+      type: object
+      required: [id, title, columns, lines, note]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        title: { type: string }
+        columns: { type: array, items: { type: string } }
+        lines: { type: array, items: { $ref: "#/components/schemas/PeriodReportLine" } }
+        note: { type: string }
+    PeriodReportLine:
+      type: object
+      required: [cells, sources]
+      additionalProperties: false
+      properties:
+        cells: { type: array, items: { type: string } }
+        sources: { type: array, items: { $ref: "#/components/schemas/PeriodReportSource" }, description: "The rows behind it that the caller can open. Empty in a frozen table." }
+    PeriodReportSource:
+      type: object
+      required: [reference, imported, date]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        imported: { type: boolean }
+        action: { type: string }
+        date: { type: string, format: date }
+    PeriodReportEntry:
+      oneOf:
+        - $ref: "#/components/schemas/WriteReportSection"
+        - $ref: "#/components/schemas/RequestReportSection"
+      discriminator:
+        propertyName: do
+        mapping:
+          write-section: "#/components/schemas/WriteReportSection"
+          request-section: "#/components/schemas/RequestReportSection"
+    WriteReportSection:
+      type: object
+      description: Replaces the text of a section.
+      required: [do, section]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [write-section] }
+        section: { type: string, maxLength: 200 }
+        text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it." }
+        revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read, if any. If a colleague has saved the section since, the response is 412." }
+    RequestReportSection:
+      type: object
+      description: Asks a person to write a section, in place of anyone asked before.
+      required: [do, section, author, due]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [request-section] }
+        section: { type: string, maxLength: 200 }
+        author: { type: string, minLength: 1, maxLength: 80 }
+        due: { type: string, format: date }
     ReportTask:
       type: object
       required: [reference, review, name, kind]
@@ -10680,7 +11090,7 @@ components:
         reference: { type: string }
         review: { type: string }
         name: { type: string }
-        kind: { type: string, enum: [sign-off, make-changes, confirm-publication, change-publication, publish] }
+        kind: { type: string, enum: [sign-off, make-changes, confirm-publication, change-publication, publish, write-section] }
         dueDate: { type: string, format: date, description: The last day for sending the report. }
     PublicationEntry:
       oneOf:

@@ -1462,6 +1462,75 @@ reviews:
         tells: [the partners concerned, the family]
         set by case: The framework does not set a deadline.
 
+  partners-yearly-report:
+    name: Safeguarding partners' yearly report
+    concept: report
+    rule: NA-C-30
+    says: At least every 12 months, the safeguarding partners publish a report on what they have done and how effective it has been.
+    cites: "Working Together, chapter 2"
+    level: remind
+    assumed: The policy does not cover the yearly report, so the headings follow national guidance and the Independent Chair approves it.
+    matter: yes
+    reference prefix: YEARLY
+    register: Yearly reports
+    columns: [report-due]
+    referral:
+      rule: NA-C-30
+      by: partnership-manager
+      asks:
+        report-due: { name: Draft due, takes: date, personal: no, rule: NA-C-30 }
+    steps:
+      written:
+        duty: Report sent for approval
+        task: Send the report for approval
+        done: Report sent for approval
+        who: partnership-manager
+        phase: Drafting
+        rule: NA-C-30
+        by: { answer: report-due }
+        asks:
+          period-report: { name: Report, takes: document, rule: NA-C-30 }
+      approval:
+        decision: Approval of the report
+        task: Approve the report
+        done: Decision on the report recorded
+        who: board-chair
+        phase: Awaiting approval
+        after: [written]
+        rule: NA-C-30
+        options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: NA-C-30, signs off: written } }
+      published:
+        duty: Report published
+        task: Publish the report
+        done: Report published
+        who: partnership-manager
+        phase: Approved
+        after: [{ approval: approved }]
+        rule: NA-C-30
+        publishes: { as: annual report, document: period-report }
+    period report:
+      for each: year
+      year begins: April
+      document: period-report
+      counts: [rapid-review, practice-review]
+      sections:
+        partners: { name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        scrutiny-themes: { name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
+        effect: { name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: [impact, training] }
+        little-progress: { name: Priorities with little progress, hint: "Say why, and what will be done." }
+        incidents: { name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
+        child-reviews: { name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], optional: yes }
+        decisions: { name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: actions }
+        voices: { name: The views of children and families, hint: Say how their views were sought and used. }
+        money: { name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
+        education: { name: How education is represented }
+        information: { name: Use of data and information sharing }
+        scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: partnership-scrutineer }
+        arrangements: { name: Changes to the published arrangements, optional: yes }
+        reforms: { name: National reforms carried out, optional: yes }
+
   board-action-log:
     name: Board action log
     concept: meeting actions

@@ -1026,6 +1026,23 @@ examples:
       - { when: { cost: budget, amount: 9000 }, then: { steps: { overspend-escalated: met } } }
       - { when: { cost: commitment, amount: 100 }, then: { steps: { overspend-escalated: open } } }
 
+  annual-report-checked:
+    name: The scrutineer checks the annual report before the partnership agrees it, and can send it back
+    rules: [MK-Q-05, MK-U-03]
+    review: annual-safeguarding-report
+    given: [{ at: 2026-06-01, by: delivery/health, refer: annual-safeguarding-report, answers: { report-due: 2026-07-31 } }, { by: delivery/health, do: written }]
+    rows:
+      - { when: { by: safeguarding-scrutineer, decide: scrutinised, option: accurate }, then: { steps: { written: met, approval: open } } }
+      - { when: { by: safeguarding-scrutineer, decide: scrutinised, option: challenged }, then: { steps: { written: open, approval: waits } } }
+
+  priority-followed-up:
+    name: Progress on a strategic priority is due a year after the partnership agrees it
+    rules: [MK-U-04]
+    review: strategic-priority
+    given: [{ at: 2026-03-02, by: mktsp/health, refer: strategic-priority }]
+    when: { decide: priority-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police] }
+    then: { due: { MK-U-04: 2027-03-02 } }
+
   financial-risk-escalated:
     name: A financial risk raised by the Review Group goes to the partnership
     rules: [MK-R-04]

@@ -338,7 +338,7 @@ bodies:
       online: counts
     decides by: not set
     meetings: { rule: MK-D-16, says: The Review Group meets at least six times a year., cites: "Handbook, Review terms of reference", level: remind, assumed: A year is a calendar year., at least: 6, in each: year }
-    duties: { review-highlights: { duty: Review Group highlight report, who: review-group, tells: mktsp, rule: MK-N-10, says: Each working group sends a highlight report to the partnership every quarter., cites: "Handbook, Working Groups", level: remind, at least: 1, in each: quarter } }
+    duties: { review-highlights: { duty: Review Group highlight report, who: review-group, opens: review-highlight-report, tells: mktsp, rule: MK-N-10, says: Each working group sends a highlight report to the partnership every quarter., cites: "Handbook, Working Groups", level: remind, at least: 1, in each: quarter } }
 
   assurance:
     name: Assurance Group
@@ -379,7 +379,7 @@ bodies:
     agenda:
       action-plans: { name: Progress on action plans, rule: MK-N-05, shows: open actions }
     duties:
-      assurance-highlights: { duty: Assurance Group highlight report, who: assurance, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
+      assurance-highlights: { duty: Assurance Group highlight report, who: assurance, opens: assurance-highlight-report, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
       serious-violence-update:
         duty: Update received on the Serious Violence Duty
         who: assurance
@@ -445,7 +445,7 @@ bodies:
     agenda:
       overdue-actions: { name: Overdue actions, rule: MK-N-03, shows: overdue actions }
     duties:
-      delivery-highlights: { duty: Delivery Group highlight report, who: delivery, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
+      delivery-highlights: { duty: Delivery Group highlight report, who: delivery, opens: delivery-highlight-report, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
       restraint-reviewed:
         duty: Restraint at Oakhill reviewed
         who: delivery
@@ -512,7 +512,7 @@ bodies:
     decides by: not set
     meetings: { rule: MK-D-17, says: The Child Death Group meets four times a year., cites: "Handbook, Child Death terms of reference", level: remind, assumed: A year is a calendar year., at least: 4, in each: year }
     duties:
-      child-death-highlights: { duty: Child Death Group highlight report, who: child-death, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
+      child-death-highlights: { duty: Child Death Group highlight report, who: child-death, opens: child-death-highlight-report, tells: mktsp, rule: MK-N-10, at least: 1, in each: quarter }
       child-death-report:
         duty: Annual report on child deaths completed
         who: child-death
@@ -3493,27 +3493,23 @@ reviews:
     matter: yes
     reference prefix: CDR
     register: Child Death Group annual reports
-    columns: [period-covered, report-due]
+    columns: [report-due]
     referral:
       rule: MK-Q-14
       by: child-death
       asks:
-        period-covered: { name: Period covered, takes: short text, rule: MK-Q-14 }
         report-due: { name: Draft due, takes: date, personal: no, rule: MK-Q-14 }
     steps:
       written:
-        duty: Report written
-        task: Write the report
-        done: Report written
+        duty: Report sent for approval
+        task: Send the report for approval
+        done: Report sent for approval
         who: child-death
         phase: Drafting
         rule: MK-Q-14
         by: { answer: report-due }
         asks:
           period-report: { name: Report, takes: document, rule: MK-Q-14 }
-          death-themes: { name: Themes in child deaths, takes: text, rule: MK-Q-14 }
-          earlier-actions: { name: Progress on last year's actions, takes: text, rule: MK-Q-14 }
-          future-work: { name: Recommendations for future work, takes: text, rule: MK-Q-14 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -3525,6 +3521,15 @@ reviews:
         options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
         if they disagree: not set
         asks: { period-report: { name: Report, takes: document, rule: MK-Q-14, signs off: written } }
+    period report:
+      for each: year
+      year begins: April
+      document: period-report
+      counts: child-death-review
+      sections:
+        themes: { name: Themes in child deaths, hint: Describe the trends without describing any one child., shows: [referrals, decisions], counts answers to: [death-category, factor-area, bereavement-support] }
+        earlier-actions: { name: Progress on last year's actions, shows: earlier actions, counts: [child-death-review, child-death-annual-report] }
+        future-work: { name: Recommendations for future work, hint: "Add any that need an owner and a date as actions of this report, so that next year's report follows them up." }
 
   annual-safeguarding-report:
     name: Annual safeguarding report
@@ -3533,35 +3538,48 @@ reviews:
     matter: yes
     reference prefix: ANNUAL
     register: Annual safeguarding reports
-    columns: [period-covered, report-due]
+    columns: [report-due]
     referral:
       rule: MK-U-03
       by: delivery
       asks:
-        period-covered: { name: Period covered, takes: short text, rule: MK-U-03 }
         report-due: { name: Draft due, takes: date, personal: no, rule: MK-U-03 }
     steps:
       written:
-        duty: Report written
-        task: Write the report
-        done: Report written
+        duty: Report sent for approval
+        task: Send the report for approval
+        done: Report sent for approval
         who: delivery
         phase: Drafting
         rule: MK-U-03
         by: { answer: report-due }
         asks:
           period-report: { name: Report, takes: document, rule: MK-U-03 }
-          priorities-progress: { name: Progress against the priorities, takes: text, rule: MK-U-03 }
-          assurance-protection: { name: How we know that children and adults are safeguarded, takes: text, rule: MK-U-03 }
-          assurance-agencies: { name: How we know that agencies work together, takes: text, rule: MK-U-03 }
+      scrutinised:
+        decision: Scrutineer's check of the report
+        task: Check the report for inaccuracies
+        done: Scrutineer's check recorded
+        who: safeguarding-scrutineer
+        phase: With the scrutineer
+        after: [written]
+        rule: MK-Q-05
+        says: The scrutineer scrutinises annual reports and challenges any inaccuracies.
+        cites: Handbook, Independent scrutiny
+        level: remind
+        assumed: The scrutineer checks the report before the partnership agrees it.
+        options: { accurate: No inaccuracies found, challenged: { name: Challenge it and send it back, reopens: written } }
+        if they disagree: not set
+        asks:
+          inaccuracies: { name: What is inaccurate?, takes: text, for: challenged, rule: MK-Q-05 }
       approval:
         decision: Approval of the report
         task: Approve the report
         done: Decision on the report recorded
         who: mktsp
         phase: Awaiting approval
-        after: [written]
+        after: [{ scrutinised: accurate }]
         rule: MK-U-03
+        also carries: [MK-O-08]
         options: { approved: Approved, amend: { name: Send it back for changes, reopens: written } }
         if they disagree: not set
         asks: { period-report: { name: Report, takes: document, rule: MK-U-03, signs off: written } }
@@ -3574,6 +3592,241 @@ reviews:
         after: [{ approval: approved }]
         rule: MK-P-03
         publishes: { as: annual report, document: period-report }
+    period report:
+      for each: year
+      year begins: April
+      document: period-report
+      counts: [child-rapid-review, adult-rapid-review, domestic-homicide-rapid-review, learning-exercise]
+      sections:
+        priorities: { name: Progress against the priorities, hint: "Say what was done about each priority, and what changed.", registers: strategic-priority }
+        protection: { name: How we know that children and adults are safeguarded }
+        cooperation: { name: How we know that agencies work together }
+        partners: { name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        scrutiny-themes: { name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
+        effect: { name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: [impact, training] }
+        little-progress: { name: Priorities with little progress, hint: "Say why, and what will be done." }
+        incidents: { name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
+        child-reviews: { name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], counts: child-rapid-review, optional: yes }
+        decisions: { name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: actions }
+        voices: { name: The views of children and families, hint: Say how their views were sought and used. }
+        money: { name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs, registers: agency-contributions }
+        education: { name: How education is represented }
+        information: { name: Use of data and information sharing }
+        scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: safeguarding-scrutineer }
+        arrangements: { name: Changes to the published arrangements, optional: yes }
+        reforms: { name: National reforms carried out, optional: yes }
+        restraint: { name: Use of restraint, registers: restraint-review, optional: yes }
+        objective: { name: Work towards the adults board's objective, hint: Say what the board did to help and protect adults at risk. }
+        strategy: { name: Work on the adults board's strategy, hint: Report progress on each part of the strategic plan. }
+        members: { name: Each member's work on the strategy, hint: "Give a paragraph for each member agency, with its name and a colon on the first line." }
+        adult-findings: { name: Findings of safeguarding adults reviews concluded in the year, shows: concluded reviews, counts: adult-rapid-review, optional: yes }
+        adult-open: { name: Safeguarding adults reviews still open at the end of the year, shows: open reviews, counts: adult-rapid-review, optional: yes }
+        adult-action: { name: Action taken on the findings of safeguarding adults reviews, shows: action taken, counts: adult-rapid-review, optional: yes }
+        adult-declined: { name: Findings that the board decided not to act on, shows: recommendations not acted on, counts: adult-rapid-review, optional: yes }
+
+  review-highlight-report:
+    name: Review Group highlight report
+    concept: report
+    rule: MK-N-10
+    matter: yes
+    reference prefix: HLR
+    register: Review Group highlight reports
+    next agenda: [received]
+    referral: { rule: MK-N-10, by: review-group }
+    steps:
+      written:
+        duty: Report sent to the partnership
+        task: Send the report to the partnership
+        done: Report sent to the partnership
+        who: review-group
+        phase: Drafting
+        rule: MK-N-10
+        set by case: The handbook does not set a deadline.
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-N-10 }
+      received:
+        decision: Response to the highlight report
+        task: Receive the highlight report
+        done: Response to the highlight report recorded
+        who: mktsp
+        phase: With the partnership
+        after: [written]
+        rule: MK-N-10
+        options: { received: Received, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-N-10, signs off: written } }
+    period report:
+      for each: quarter
+      year begins: April
+      document: period-report
+      counts: [child-rapid-review, adult-rapid-review, domestic-homicide-rapid-review, learning-exercise]
+      sections:
+        done: { name: What was done, hint: Give the main progress in a few sentences., shows: [action taken, concluded reviews] }
+        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
+        risks: { name: Risks, optional: yes }
+        wanted: { name: Decisions wanted from the partnership, optional: yes }
+
+  assurance-highlight-report:
+    name: Assurance Group highlight report
+    concept: report
+    rule: MK-N-10
+    matter: yes
+    reference prefix: HLA
+    register: Assurance Group highlight reports
+    next agenda: [received]
+    referral: { rule: MK-N-10, by: assurance }
+    steps:
+      written:
+        duty: Report sent to the partnership
+        task: Send the report to the partnership
+        done: Report sent to the partnership
+        who: assurance
+        phase: Drafting
+        rule: MK-N-10
+        set by case: The handbook does not set a deadline.
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-N-10 }
+      received:
+        decision: Response to the highlight report
+        task: Receive the highlight report
+        done: Response to the highlight report recorded
+        who: mktsp
+        phase: With the partnership
+        after: [written]
+        rule: MK-N-10
+        options: { received: Received, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-N-10, signs off: written } }
+    period report:
+      for each: quarter
+      year begins: April
+      document: period-report
+      counts: [assurance-risk, agency-inspection, section-11-audit]
+      sections:
+        done: { name: What was done, hint: Give the main progress in a few sentences., shows: action taken }
+        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
+        risks: { name: Risks, registers: assurance-risk, optional: yes }
+        wanted: { name: Decisions wanted from the partnership, optional: yes }
+
+  delivery-highlight-report:
+    name: Delivery Group highlight report
+    concept: report
+    rule: MK-N-10
+    matter: yes
+    reference prefix: HLD
+    register: Delivery Group highlight reports
+    next agenda: [received]
+    referral: { rule: MK-N-10, by: delivery }
+    steps:
+      written:
+        duty: Report sent to the partnership
+        task: Send the report to the partnership
+        done: Report sent to the partnership
+        who: delivery
+        phase: Drafting
+        rule: MK-N-10
+        set by case: The handbook does not set a deadline.
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-N-10 }
+      received:
+        decision: Response to the highlight report
+        task: Receive the highlight report
+        done: Response to the highlight report recorded
+        who: mktsp
+        phase: With the partnership
+        after: [written]
+        rule: MK-N-10
+        options: { received: Received, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-N-10, signs off: written } }
+    period report:
+      for each: quarter
+      year begins: April
+      document: period-report
+      counts: [child-rapid-review, adult-rapid-review, domestic-homicide-rapid-review, learning-exercise, delivery-risk, task-and-finish-group]
+      sections:
+        done: { name: What was done, hint: Give the main progress in a few sentences., shows: action taken }
+        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
+        risks: { name: Risks, registers: delivery-risk, optional: yes }
+        wanted: { name: Decisions wanted from the partnership, optional: yes }
+
+  child-death-highlight-report:
+    name: Child Death Group highlight report
+    concept: report
+    rule: MK-N-10
+    matter: yes
+    reference prefix: HLC
+    register: Child Death Group highlight reports
+    next agenda: [received]
+    referral: { rule: MK-N-10, by: child-death }
+    steps:
+      written:
+        duty: Report sent to the partnership
+        task: Send the report to the partnership
+        done: Report sent to the partnership
+        who: child-death
+        phase: Drafting
+        rule: MK-N-10
+        set by case: The handbook does not set a deadline.
+        asks:
+          period-report: { name: Report, takes: document, rule: MK-N-10 }
+      received:
+        decision: Response to the highlight report
+        task: Receive the highlight report
+        done: Response to the highlight report recorded
+        who: mktsp
+        phase: With the partnership
+        after: [written]
+        rule: MK-N-10
+        options: { received: Received, amend: { name: Send it back for changes, reopens: written } }
+        if they disagree: not set
+        asks: { period-report: { name: Report, takes: document, rule: MK-N-10, signs off: written } }
+    period report:
+      for each: quarter
+      year begins: April
+      document: period-report
+      counts: [child-death-review, child-death-annual-report]
+      sections:
+        done: { name: What was done, hint: Give the main progress in a few sentences., shows: action taken }
+        late: { name: What is late, hint: Say what is being done about it., shows: overdue actions, optional: yes }
+        risks: { name: Risks, optional: yes }
+        wanted: { name: Decisions wanted from the partnership, optional: yes }
+
+  strategic-priority:
+    name: Strategic priority
+    concept: priority
+    rule: MK-U-04
+    matter: yes
+    reference prefix: PRI
+    register: Strategic priorities
+    columns: [priority-aim, priority-progress]
+    next agenda: [priority-agreed]
+    referral:
+      rule: MK-U-04
+      by: mktsp
+      asks:
+        priority-aim: { name: What should change?, takes: text, rule: MK-U-04 }
+        priority-reviews: { name: Reviews that led to it, takes: cases }
+    steps:
+      priority-agreed:
+        decision: Agreement of the priority
+        task: Agree the priority
+        done: Decision on the priority recorded
+        who: mktsp
+        rule: MK-U-04
+        options: { agreed: Agreed, not-agreed: { name: Not agreed, closes: yes } }
+        if they disagree: not set
+      priority-reported:
+        duty: Progress on the priority reported
+        task: Report progress on the priority
+        done: Progress on the priority reported
+        who: mk-together-team
+        after: [{ priority-agreed: agreed }]
+        rule: MK-U-04
+        within: 12 months
+        of: priority-agreed
+        asks:
+          priority-progress: { name: Progress, takes: text, rule: MK-U-04 }
 
   board-action-log:
     name: Board action log
@@ -3614,6 +3867,10 @@ papers:
 
 # Rules that belong to no single step, and rules referred to by "also carries".
 rules:
+  - rule: MK-O-08
+    says: The annual report gives evidence of the impact of learning from reviews and independent scrutiny.
+    cites: Handbook, Safeguarding Partnership terms of reference
+    level: remind
   - rule: MK-P-03
     says: The annual safeguarding report is publicly available.
     cites: Handbook, Safeguarding annual report

@@ -1125,18 +1125,17 @@ reviews:
     matter: yes
     reference prefix: YEARLY
     register: Yearly reports
-    columns: [period-covered, report-due]
+    columns: [report-due]
     referral:
       rule: NA-C-30
       by: business-manager
       asks:
-        period-covered: { name: Period covered, takes: short text, rule: NA-C-30 }
         report-due: { name: Draft due, takes: date, personal: no, rule: NA-C-30 }
     steps:
       written:
-        duty: Report written
-        task: Write the report
-        done: Report written
+        duty: Report sent for approval
+        task: Send the report for approval
+        done: Report sent for approval
         who: business-manager
         phase: Drafting
         rule: NA-C-30
@@ -1163,6 +1162,26 @@ reviews:
         after: [{ approval: approved }]
         rule: NA-C-30
         publishes: { as: annual report, document: period-report }
+    period report:
+      for each: year
+      year begins: April
+      document: period-report
+      counts: rapid-review
+      sections:
+        partners: { name: What each partner has contributed, hint: "Say what each safeguarding partner did, and how well the arrangements worked.", shows: attendance }
+        scrutiny-themes: { name: Themes from scrutiny and audits, hint: Bring together what audits and other scrutiny found., shows: audits }
+        effect: { name: Effect on children and families, hint: "Give evidence of what changed, including the effect of training.", shows: [impact, training] }
+        little-progress: { name: Priorities with little progress, hint: "Say why, and what will be done." }
+        incidents: { name: Learning from serious incidents, hint: Explain what the figures show. Consider unequal treatment and racism., shows: [referrals, decisions, timeliness, themes] }
+        child-reviews: { name: Child safeguarding practice reviews, shows: [concluded reviews, open reviews, action taken], optional: yes }
+        decisions: { name: "Main decisions, and action on local and national reviews", hint: "Say what was decided and done, and with what effect.", shows: actions }
+        voices: { name: The views of children and families, hint: Say how their views were sought and used. }
+        money: { name: Costs and value for money, hint: Say what the arrangements cost and who paid., shows: costs }
+        education: { name: How education is represented }
+        information: { name: Use of data and information sharing }
+        scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: independent-scrutineer }
+        arrangements: { name: Changes to the published arrangements, optional: yes }
+        reforms: { name: National reforms carried out, optional: yes }
 
   adults-annual-report:
     name: Adults board's annual report
@@ -1171,18 +1190,17 @@ reviews:
     matter: yes
     reference prefix: ANNUAL
     register: Annual reports of the adults board
-    columns: [period-covered, report-due]
+    columns: [report-due]
     referral:
       rule: NA-A-11
       by: business-manager
       asks:
-        period-covered: { name: Period covered, takes: short text, rule: NA-A-11 }
         report-due: { name: Draft due, takes: date, personal: no, rule: NA-A-11 }
     steps:
       written:
-        duty: Report written
-        task: Write the report
-        done: Report written
+        duty: Report sent for approval
+        task: Send the report for approval
+        done: Report sent for approval
         who: business-manager
         phase: Drafting
         rule: NA-A-11
@@ -1209,6 +1227,19 @@ reviews:
         after: [{ approval: approved }]
         rule: NA-A-11
         publishes: { as: annual report, document: period-report }
+    period report:
+      for each: year
+      year begins: April
+      document: period-report
+      counts: adult-review
+      sections:
+        objective: { name: Work towards the adults board's objective, hint: Say what the board did to help and protect adults at risk., shows: [themes, actions, impact, training, audits] }
+        strategy: { name: Work on the adults board's strategy, hint: Report progress on each part of the strategic plan. }
+        members: { name: Each member's work on the strategy, hint: "Give a paragraph for each member agency, with its name and a colon on the first line." }
+        adult-findings: { name: Findings of safeguarding adults reviews concluded in the year, shows: concluded reviews, optional: yes }
+        adult-open: { name: Safeguarding adults reviews still open at the end of the year, shows: open reviews, optional: yes }
+        adult-action: { name: Action taken on the findings of safeguarding adults reviews, shows: action taken, optional: yes }
+        adult-declined: { name: Findings that the board decided not to act on, shows: recommendations not acted on, optional: yes }
 
   board-action-log:
     name: Board action log

@@ -15,6 +15,8 @@ import org.candour.api.actions.ActionResponse;
 import org.candour.api.actions.ActionsResponse;
 import org.candour.api.audittrail.SigningKeysResource;
 import org.candour.api.audittrail.TreeHeadsResource;
+import org.candour.api.board.BoardOverviewResponse;
+import org.candour.api.board.ReviewLogResponse;
 import org.candour.api.business.BusinessCommandParser;
 import org.candour.api.business.BusinessResponse;
 import org.candour.api.business.UpcomingBusinessResource;
@@ -77,6 +79,8 @@ import org.candour.api.people.MailResponse;
 import org.candour.api.people.PeopleCommandParser;
 import org.candour.api.people.PeopleResource;
 import org.candour.api.people.PeopleResponse;
+import org.candour.api.periodreports.PeriodReportResponse;
+import org.candour.api.periodreports.PeriodReportsResponse;
 import org.candour.api.policy.DraftResponse;
 import org.candour.api.policy.DraftReviewResponse;
 import org.candour.api.policy.DraftsResource;
@@ -223,6 +227,18 @@ class SchemaTest {
           Map.entry("ManagersWord", ReturnResponse.ApprovalRequestResponse.class),
           Map.entry("Work", WorkListResponse.class),
           Map.entry("Home", HomeResponse.class),
+          Map.entry("PartnershipOverview", BoardOverviewResponse.class),
+          Map.entry("OverviewItem", BoardOverviewResponse.ItemResponse.class),
+          Map.entry("OverviewChart", BoardOverviewResponse.ChartResponse.class),
+          Map.entry("ReviewLog", ReviewLogResponse.class),
+          Map.entry("ReviewLogEntry", ReviewLogResponse.EntryResponse.class),
+          Map.entry("PeriodReports", PeriodReportsResponse.class),
+          Map.entry("PeriodReportSummary", PeriodReportsResponse.SummaryResponse.class),
+          Map.entry("PeriodReport", PeriodReportResponse.class),
+          Map.entry("PeriodReportSection", PeriodReportResponse.SectionResponse.class),
+          Map.entry("PeriodReportTable", PeriodReportResponse.TableResponse.class),
+          Map.entry("PeriodReportLine", PeriodReportResponse.LineResponse.class),
+          Map.entry("PeriodReportSource", PeriodReportResponse.SourceResponse.class),
           Map.entry("HomeReview", HomeResponse.Review.class),
           Map.entry("HomeClock", HomeResponse.Clock.class),
           Map.entry("HomeTimeLimit", HomeResponse.TimeLimit.class),

@@ -9,6 +9,7 @@ import org.candour.application.access.DeclarationService;
 import org.candour.application.actions.ActionService;
 import org.candour.application.audittrail.AuditTrailService;
 import org.candour.application.audittrail.ErasureCleanup;
+import org.candour.application.board.BoardOverviewService;
 import org.candour.application.business.BusinessService;
 import org.candour.application.calendar.ClosureService;
 import org.candour.application.casemigration.BackgroundWorkTrigger;
@@ -37,6 +38,8 @@ import org.candour.application.organisations.OrganisationService;
 import org.candour.application.overview.CaseOverviewService;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.people.PeopleService;
+import org.candour.application.periodreports.FigureFreezer;
+import org.candour.application.periodreports.PeriodReportService;
 import org.candour.application.policy.DraftService;
 import org.candour.application.policy.PolicyUpdateService;
 import org.candour.application.policy.SetupTaskService;
@@ -46,6 +49,7 @@ import org.candour.application.reminders.NoticeService;
 import org.candour.application.reminders.ReminderService;
 import org.candour.application.reports.LetterheadService;
 import org.candour.application.reports.ReportService;
+import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
@@ -54,9 +58,11 @@ import org.candour.application.returns.ReturnRequestService;
 import org.candour.application.returns.ReturnService;
 import org.candour.application.scrutiny.ScrutinyService;
 import org.candour.application.sharednotes.SharedNoteService;
+import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
 import org.candour.application.subjectaccess.SubjectAccessService;
 import org.candour.application.worklist.ListService;
+import org.candour.engine.assessment.Assessment;
 
 /**
  * Facade over the application services, grouped by feature.
@@ -107,7 +113,22 @@ public class Casework {
   }
 
   public CaseService cases() {
-    return new CaseService(runner, queries, MatterFollowUp::after);
+    return new CaseService(runner, queries, Casework::followUp);
+  }
+
+  private static boolean followUp(CommandContext context, CaseRow row, Assessment assessment) {
+    boolean frozen = FigureFreezer.after(context, row, assessment);
+    return MatterFollowUp.after(context, row, assessment) || frozen;
+  }
+
+  /** Returns the service for annual and highlight reports. */
+  public PeriodReportService periodReports() {
+    return new PeriodReportService(runner, queries, cases());
+  }
+
+  /** Returns the service for the partnership overview and its charts. */
+  public BoardOverviewService boardOverview() {
+    return new BoardOverviewService(queries);
   }
 
   /** Returns the service for risks, task groups and other work that is not a case. */

@@ -144,45 +144,47 @@ class CaseEntryDescriptionsTest {
       56 Report sent to Mo Field for sign-off
       57 Report returned for changes
       58 Report signed off
-      59 Version 2 of a document sent for comment | Sent to Review Panel. Comments close on 20 March 2026.
-      60 Comment on version 2 of a document: Northshire Police
-      61 Comment on a document accepted | It answers entry 7.
-      62 Family contact named | Mo Field.
-      63 Contact details recorded | Sam Reed (father).
-      64 Contact recorded: Return what you hold | Sam Reed (father).
-      65 Contact noted
-      66 Promise made to the family, due 1 April 2026 | Sam Reed (father).
-      67 Promise to the family closed | Sam Reed (father).
-      68 Recommendation 1 superseded | Recommendation 2 replaces it.
-      69 Measure set for action 1
-      70 Impact check booked for action 1 | Due 1 April 2026.
-      71 Impact of action 1 checked | Too early to say. Check again by 1 April 2026.
-      72 Candidate for reviewer recorded | Quote: £1,200.50.
-      73 Candidate appointed to this review
-      74 Invoice recorded | £300.25.
-      75 Written request sent to the reviewer | Reply due by 1 April 2026.
-      76 Reviewer replied to a written request
-      77 Reviewer’s appointment ended
-      78 Publication prepared
-      79 Publication sent to Mo Field for confirmation | Details of the case that the search \
+      59 Mo Field asked to write “analysis” by 20 March 2026
+      60 Figures frozen for approval
+      61 Version 2 of a document sent for comment | Sent to Review Panel. Comments close on 20 March 2026.
+      62 Comment on version 2 of a document: Northshire Police
+      63 Comment on a document accepted | It answers entry 7.
+      64 Family contact named | Mo Field.
+      65 Contact details recorded | Sam Reed (father).
+      66 Contact recorded: Return what you hold | Sam Reed (father).
+      67 Contact noted
+      68 Promise made to the family, due 1 April 2026 | Sam Reed (father).
+      69 Promise to the family closed | Sam Reed (father).
+      70 Recommendation 1 superseded | Recommendation 2 replaces it.
+      71 Measure set for action 1
+      72 Impact check booked for action 1 | Due 1 April 2026.
+      73 Impact of action 1 checked | Too early to say. Check again by 1 April 2026.
+      74 Candidate for reviewer recorded | Quote: £1,200.50.
+      75 Candidate appointed to this review
+      76 Invoice recorded | £300.25.
+      77 Written request sent to the reviewer | Reply due by 1 April 2026.
+      78 Reviewer replied to a written request
+      79 Reviewer’s appointment ended
+      80 Publication prepared
+      81 Publication sent to Mo Field for confirmation | Details of the case that the search \
       found: 2. Parts that it could not check: 1.
-      80 Publication returned for changes
-      81 Publication confirmed by a second person
-      82 Published on the public page
-      83 Publication to stay public after the case is erased
-      84 Publication withdrawn urgently
-      85 Finding recorded
-      86 Themes of a finding confirmed | Themes: Neglect. Something to improve, found before. Not shared beyond the review.
-      87 Themes of a recommendation confirmed | Themes: Neglect.
-      88 Bulletin sent | Sent to: Northshire Police.
-      89 Learning event arranged for 1 April 2026 | Invited: Northshire Police.
-      90 Attendee named for Northshire Police | Role: Auditor.
-      91 Attendance at a learning event recorded | Attended: Northshire Police.
-      92 Learning shared by Northshire Police | Staff were briefed on 2 April 2026.
-      93 Learning event cancelled
-      94 Findings linked to the course | Number linked: 1.
-      95 Participant added
-      96 Survey sent to the managers who had not answered
+      82 Publication returned for changes
+      83 Publication confirmed by a second person
+      84 Published on the public page
+      85 Publication to stay public after the case is erased
+      86 Publication withdrawn urgently
+      87 Finding recorded
+      88 Themes of a finding confirmed | Themes: Neglect. Something to improve, found before. Not shared beyond the review.
+      89 Themes of a recommendation confirmed | Themes: Neglect.
+      90 Bulletin sent | Sent to: Northshire Police.
+      91 Learning event arranged for 1 April 2026 | Invited: Northshire Police.
+      92 Attendee named for Northshire Police | Role: Auditor.
+      93 Attendance at a learning event recorded | Attended: Northshire Police.
+      94 Learning shared by Northshire Police | Staff were briefed on 2 April 2026.
+      95 Learning event cancelled
+      96 Findings linked to the course | Number linked: 1.
+      97 Participant added
+      98 Survey sent to the managers who had not answered
       """;
 
   private static List<JournalEvent> events() {
@@ -283,6 +285,8 @@ class CaseEntryDescriptionsTest {
         new ReportEvent.ReportSubmitted("r1", MO),
         new ReportEvent.ReportReturned("r1", 56, REASON),
         new ReportEvent.ReportSignedOff("r1", 56),
+        new ReportEvent.ReportSectionRequested("r1", "analysis", MO, LocalDate.of(2026, 3, 20)),
+        new ReportEvent.ReportFiguresFrozen("r1", Map.of()),
         new CommentEvent.DraftCirculated(
             "r1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), Map.of()),
         new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
@@ -305,18 +309,18 @@ class CaseEntryDescriptionsTest {
             "action-1", ActionPlanEvent.ImpactChecked.Result.TOO_EARLY, Optional.of(DAY), Map.of()),
         new CommissionEvent.CandidateRecorded("r1", "returns", Optional.empty(), 120_050, Map.of()),
         new CommissionEvent.ReviewerAppointed(
-            "r1", "returns", "reviewer", "appointment-1", 72, Map.of()),
+            "r1", "returns", "reviewer", "appointment-1", 74, Map.of()),
         new CommissionEvent.CostRecorded(
             "r1", CommissionEvent.CostKind.INVOICE, 30_025, Optional.empty(), Map.of()),
         new CommissionEvent.ReviewerAsked("r1", Optional.of(DAY), TEXT),
-        new CommissionEvent.ReviewerReplied("r1", 75, TEXT),
+        new CommissionEvent.ReviewerReplied("r1", 77, TEXT),
         new CommissionEvent.ReviewerRemoved("r1", "appointment-1", REASON),
         new PublicationEvent.ReleasePrepared(
             "r1", "returns", Optional.empty(), List.of(37L), Map.of()),
-        new PublicationEvent.ReleaseSubmitted("r1", "returns", 78, MO, 2, 1, Map.of()),
-        new PublicationEvent.ReleaseReturned("r1", "returns", 78, REASON),
-        new PublicationEvent.ReleaseConfirmed("r1", "returns", 78),
-        new PublicationEvent.ReleasePublished("r1", "returns", 78, "release-1", true, Map.of()),
+        new PublicationEvent.ReleaseSubmitted("r1", "returns", 80, MO, 2, 1, Map.of()),
+        new PublicationEvent.ReleaseReturned("r1", "returns", 80, REASON),
+        new PublicationEvent.ReleaseConfirmed("r1", "returns", 80),
+        new PublicationEvent.ReleasePublished("r1", "returns", 80, "release-1", true, Map.of()),
         new PublicationEvent.ReleaseKept("r1", "returns"),
         new PublicationEvent.ReleaseWithdrawn("r1", "returns", true, REASON),
         new LearningEvent.FindingRecorded("r1", "f1", Map.of()),

@@ -197,6 +197,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   ReportEvent.ReportSubmitted.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(
+                  ReportEvent.ReportSectionRequested.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ReportEvent.ReportFiguresFrozen.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
                   ReportEvent.ReportSignedOff.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(

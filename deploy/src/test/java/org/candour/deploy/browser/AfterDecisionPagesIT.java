@@ -111,6 +111,11 @@ class AfterDecisionPagesIT extends BrowserTest {
   void registers() {
     signedIn("mk-together", "Grace Adeyemi");
     check("/p/mk-together/business");
+    checkAll(
+        "/p/mk-together/overview",
+        "/p/mk-together/overview/reviews",
+        "/p/mk-together/reports",
+        "/p/mk-together/reports/annual-safeguarding-report/2026-04");
     check(link("Assurance risk register"));
     checkAll(link("Add to the register"), link("Too few health visitors"));
   }

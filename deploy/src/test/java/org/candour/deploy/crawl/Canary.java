@@ -148,6 +148,8 @@ enum Canary {
   // A matter that lists the case
   MATTER_TEXT(OVERSIGHT.and(MATTER_READER)),
   MATTER_FILE(OVERSIGHT.and(MATTER_READER)),
+  // A section of a highlight report
+  PERIOD_REPORT_TEXT(OVERSIGHT.and(MATTER_READER)),
 
   // Recommendations and actions
   RECOMMENDATION(REVIEWERS),

@@ -7,7 +7,9 @@ import static org.candour.deploy.crawl.Role.UNIT;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
+import java.time.Month;
 import java.time.temporal.ChronoUnit;
+import org.candour.domain.time.ReportPeriod;
 
 /** Stores the canaries that are outside a case: agenda items, a public meeting and a matter. */
 record CanaryBusiness(CanaryCase subject) {
@@ -115,6 +117,28 @@ record CanaryBusiness(CanaryCase subject) {
     String matter = subject.api() + "/cases/" + reference;
     JsonNode file = subject.attach(MATTER_READER, matter, "", Canary.MATTER_FILE);
     subject.remember("URL for getFileOfCase", matter + "/files/" + file.path("file").asText());
+  }
+
+  /**
+   * Writes a highlight report. Its draft lists this case's overdue and completed actions for those
+   * who read the case, and the group's risks for the group.
+   */
+  void draftReports() {
+    String register = "delivery-highlight-report";
+    String period = ReportPeriod.containing(day(0), Month.APRIL, ReportPeriod.QUARTER).id();
+    subject.post(
+        UNIT,
+        subject.api() + "/matters/" + register,
+        "{'answers': {'title': 'Highlights', 'period-date': '%s'}}",
+        day(0));
+    subject.post(
+        UNIT,
+        subject.api() + "/reports/" + register + "/" + period + "/entries",
+        "{'do': 'write-section', 'section': 'done', 'text': '$PERIOD_REPORT_TEXT'}");
+    subject.remember("report register", register);
+    subject.remember("report period", period);
+    subject.remember("report section", "done");
+    subject.remember("report table", "done--action-taken");
   }
 
   private JsonNode addItem(String business, Canary canary, String moreFields) {

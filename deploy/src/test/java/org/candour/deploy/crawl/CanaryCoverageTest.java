@@ -118,6 +118,7 @@ class CanaryCoverageTest {
               "ReturnRelease ReleaseReturned WithdrawRelease ReleaseWithdrawn"),
           Map.entry(Canary.SHARED_NOTE, "AddCaseNote CaseNoteAdded"),
           Map.entry(Canary.REPORT_TEXT, "SaveReportSection ReportSectionSaved"),
+          Map.entry(Canary.PERIOD_REPORT_TEXT, "WriteSection"),
           Map.entry(Canary.COMMENT_ON_REPORT, "ReturnReport ReportReturned"),
           Map.entry(Canary.DRAFT_MESSAGE, "CirculateDraft DraftCirculated"),
           Map.entry(Canary.COMMENT_ON_DRAFT, "CommentOnDraft DraftCommented"),
@@ -182,7 +183,9 @@ class CanaryCoverageTest {
           "Writes the same FactsRecorded event as a referral, which has a canary",
           "RecordFacts",
           "Its only text is copied from AnswerAgreed, which has a canary",
-          "AccessGiven");
+          "AccessGiven",
+          "Quotes findings and actions, which have canaries, once one of their readers sends them for approval",
+          "ReportFiguresFrozen");
 
   @Test
   void every_kind_that_can_hold_text_has_a_canary_or_a_reason() {

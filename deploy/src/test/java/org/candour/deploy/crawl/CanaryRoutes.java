@@ -126,6 +126,9 @@ final class CanaryRoutes {
   }
 
   private List<String> values(String path, String name) {
+    if (path.contains("/reports/{register}") && !name.equals("partnership")) {
+      return subject.ids("report " + name);
+    }
     return switch (name) {
       case "partnership",
           "reference",

@@ -113,6 +113,7 @@ final class CanaryScenarios {
     business.raiseItem();
     business.publishMeeting();
     business.openMatter();
+    business.draftReports();
     return mk;
   }
 

@@ -40,6 +40,7 @@ enum CrawlParameterKind {
           Map.entry("manager", PERSON),
           Map.entry("chair", PERSON),
           Map.entry("checker", PERSON),
+          Map.entry("author", PERSON),
           Map.entry("deputy", PERSON),
           Map.entry("expected", PERSON),
           Map.entry("body", OF_FRAMEWORK),

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.config.BundledFrameworks;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 
 /**
@@ -183,6 +184,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("paper", file.at("/papers/0/paper").asText(none()));
     all.put("type", review.at("/type/id").asText());
     aRegister(unit, base, all);
+    aPeriodReport(unit, base, all);
     all.put("step", offer(review.path("next")).orElseThrow());
     all.put("act", "do");
     all.put("plan-meeting:step", story.decision());
@@ -589,6 +591,52 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("disposal", "due");
     all.put("removePastReview:reason", "");
     all.put("removeAllHistory:reviews", "99999");
+  }
+
+  /** Starts an annual report, and writes the sections that it needs before it can be sent. */
+  private static void aPeriodReport(CrawlUser unit, String base, Map<String, String> all) {
+    JsonNode listed =
+        get(unit, base + "/reports")
+            .path("reports")
+            .valueStream()
+            .filter(report -> !report.has("reference"))
+            .findFirst()
+            .orElseThrow();
+    String register = listed.path("register").asText();
+    String period = listed.path("period").asText();
+    String report = base + "/reports/" + register + "/" + period;
+    JsonNode matter =
+        post(
+            unit,
+            base + "/matters/" + register,
+            "{'answers': {'title': 'The year', 'period-date': '"
+                + period
+                + "-01', 'report-due': '"
+                + LocalDate.now(LondonTime.LONDON).plusMonths(1)
+                + "'}}");
+    JsonNode sections = get(unit, report).path("sections");
+    sections.forEach(
+        section ->
+            post(
+                unit,
+                report + "/entries",
+                "{'do': 'write-section', 'section': '"
+                    + section.path("id").asText()
+                    + "', 'text': 'A few words.'}"));
+    all.put("period", period);
+    all.put("for", "publication");
+    all.put("{partnership}/reports:reference", matter.path("reference").asText());
+    for (String where : List.of("/reports/{register}", "PeriodReport")) {
+      all.put(where + ":register", register);
+      all.put(where + ":section", sections.get(0).path("id").asText());
+      all.put(where + ":revision", get(unit, report).at("/sections/0/revision").asText());
+      all.put(where + ":table", sections.findPath("tables").path(0).path("id").asText());
+      all.put(where + ":author", get(unit, base + "/people").findPath("person").asText());
+      all.put(where + ":due", "2099-01-01");
+    }
+    for (String where : List.of("/overview", "PartnershipOverview", "ReviewLog")) {
+      all.put(where + ":year", period);
+    }
   }
 
   /** Prefers a register in which the business unit can open a matter. */

@@ -14,6 +14,7 @@ final class CaseListeners {
   private static final List<CaseListener> LISTENERS =
       List.of(
           new ListedCaseCheck(),
+          new DuplicateReportCheck(),
           new ConfirmationProjector(),
           new ActionProjector(),
           new LearningProjector(),

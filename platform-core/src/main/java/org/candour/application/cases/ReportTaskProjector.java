@@ -1,5 +1,6 @@
 package org.candour.application.cases;
 
+import java.util.Optional;
 import org.candour.application.request.CommandContext;
 import org.candour.application.store.reports.ReportTaskRepository;
 import org.candour.domain.journal.JournalEntry;
@@ -25,7 +26,18 @@ final class ReportTaskProjector implements CaseListener {
                 event.review() + "/" + Integer.toHexString(event.step().hashCode()),
                 ReleaseStatus.of(event.review(), event.step(), update.journal()).assignee());
       }
-      if (entry.what() instanceof ReportEvent event) {
+      if (entry.what() instanceof ReportEvent.ReportSectionRequested request) {
+        context
+            .tx()
+            .repository(ReportTaskRepository.class)
+            .assign(
+                context.partnership(),
+                update.caseId(),
+                request.review()
+                    + ReportTaskRepository.SECTION
+                    + Integer.toHexString(request.section().hashCode()),
+                Optional.of(request.author()));
+      } else if (entry.what() instanceof ReportEvent event) {
         context
             .tx()
             .repository(ReportTaskRepository.class)

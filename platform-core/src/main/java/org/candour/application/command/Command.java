@@ -33,6 +33,7 @@ public sealed interface Command
         NoteCommand,
         PackCommand,
         PeopleCommand,
+        PeriodReportCommand,
         PolicyDraftCommand,
         PolicyVersionCommand,
         PublicationCommand,

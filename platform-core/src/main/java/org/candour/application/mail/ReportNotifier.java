@@ -2,11 +2,13 @@ package org.candour.application.mail;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.rule.Sentence;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.reports.ReportStatus;
 import org.candour.engine.reports.ReportTask;
@@ -17,6 +19,8 @@ public final class ReportNotifier {
   private static final String KEY_PREFIX = "report#";
 
   private static final String RELEASE_PREFIX = KEY_PREFIX + "release#";
+
+  private static final String SECTIONS = KEY_PREFIX + "sections#";
 
   private ReportNotifier() {}
 
@@ -43,7 +47,17 @@ public final class ReportNotifier {
                 RELEASE_PREFIX + event.review(),
                 Long.toString(entry.place()));
       }
-      if (entry.what() instanceof ReportEvent event
+      if (entry.what() instanceof ReportEvent.ReportSectionRequested request) {
+        MailEnqueuer.of(context.request())
+            .enqueue(
+                Stream.of(request.author())
+                    .filter(person -> !person.equals(context.person()))
+                    .toList(),
+                MailKind.YOURS,
+                caseId,
+                SECTIONS,
+                Long.toString(entry.place()));
+      } else if (entry.what() instanceof ReportEvent event
           && !(event instanceof ReportEvent.ReportSectionSaved)) {
         MailEnqueuer.of(context.request())
             .enqueue(
@@ -66,6 +80,10 @@ public final class ReportNotifier {
 
   /** Returns empty if the report no longer awaits the recipient. */
   static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
+    if (row.about().equals(SECTIONS)) {
+      return sectionsItem(
+          ReportTask.ofSections(loaded.assessment(), loaded.journal().entries(), row.person()));
+    }
     if (row.about().startsWith(RELEASE_PREFIX)) {
       return ReportTask.ofReleases(
               reference,
@@ -81,6 +99,33 @@ public final class ReportNotifier {
     return ReportTask.of(
             reference, loaded.assessment(), loaded.journal().entries(), review, row.person())
         .map(ReportNotifier::item);
+  }
+
+  private static Optional<MailItem> sectionsItem(List<ReportTask> tasks) {
+    List<String> sections =
+        tasks.stream()
+            .map(
+                task ->
+                    task.report()
+                        + task.dueDate().map(day -> " by " + MailDates.full(day)).orElse(""))
+            .toList();
+    return tasks.stream()
+        .findFirst()
+        .map(
+            task ->
+                MailItem.of(
+                    MailKind.YOURS,
+                    "Action needed: write your part of a report (" + task.reference() + ")",
+                    "Please write "
+                        + Sentence.and(sections)
+                        + ". Do not name or describe any child, adult or family.",
+                    MailItem.Link.to(
+                        "Open the report",
+                        "cases",
+                        task.reference(),
+                        "reviews",
+                        task.review(),
+                        "report")));
   }
 
   private static MailItem releaseItem(ReportTask task) {

@@ -126,7 +126,14 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
             .repository(ReportTaskRepository.class)
             .assignedTo(request.partnership(), request.person())) {
       String review = key.review().split("/", 2)[0];
-      if (request.reads(key.caseId(), review)) {
+      if (key.review().startsWith(review + ReportTaskRepository.SECTION)) {
+        if (request.hasAccess(key.caseId())) {
+          PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
+          tasks.addAll(
+              ReportTask.ofSections(
+                  loaded.assessment(), loaded.journal().entries(), request.person()));
+        }
+      } else if (request.reads(key.caseId(), review)) {
         PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
         if (!review.equals(key.review())) {
           tasks.addAll(

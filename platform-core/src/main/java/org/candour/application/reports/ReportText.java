@@ -39,7 +39,7 @@ public final class ReportText {
   }
 
   /** Browsers send each line break as two characters. */
-  static String normalise(String text) {
+  public static String normalise(String text) {
     return TextInput.strip(text.replace("\r\n", "\n"));
   }
 }

@@ -46,8 +46,7 @@ public record Chart(
   public List<Passage> toPassages() {
     List<Passage> passages = new ArrayList<>();
     passages.add(new Passage.Words(headline + "."));
-    plot.map(shown -> ChartPictureWriter.write(layOut(shown), shown.legend(), description()))
-        .ifPresent(drawing -> passages.add(new Passage.Picture(drawing)));
+    toPicture().ifPresent(passages::add);
     if (!note.isEmpty()) {
       passages.add(new Passage.Words(note));
     }
@@ -55,6 +54,14 @@ public record Chart(
       passages.add(new Passage.Table(topic, columns, rows));
     }
     return passages;
+  }
+
+  /** Returns the picture, with its legend, for a PDF or Word paper. */
+  public Optional<Passage> toPicture() {
+    return plot.map(
+        shown ->
+            new Passage.Picture(
+                ChartPictureWriter.write(layOut(shown), shown.legend(), description())));
   }
 
   private String description() {

@@ -1,5 +1,6 @@
 package org.candour.domain.journal;
 
+import java.time.LocalDate;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
@@ -39,6 +40,28 @@ public sealed interface ReportEvent extends JournalEvent {
    */
   @Stored("report-signed-off")
   record ReportSignedOff(String review, long submission) implements ReportEvent {}
+
+  /** A person was asked to write a section of a report on a period. */
+  @Stored("report-section-requested")
+  record ReportSectionRequested(String review, String section, PersonId author, LocalDate due)
+      implements ReportEvent {}
+
+  /** The tables of a report on a period were fixed, as they may be published. */
+  @Stored("report-figures-frozen")
+  record ReportFiguresFrozen(String review, Map<String, Value> answers) implements ReportEvent {
+
+    /** The answer key for the tables. */
+    public static final String TABLES = "report-tables";
+
+    public ReportFiguresFrozen {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new ReportFiguresFrozen(review, other);
+    }
+  }
 
   /** The chair asked for changes to a submitted version. */
   @Stored("report-returned")

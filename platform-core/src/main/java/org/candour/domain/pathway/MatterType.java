@@ -1,6 +1,7 @@
 package org.candour.domain.pathway;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What makes a review type a matter: work that is about no person, such as a risk or an audit.
@@ -13,6 +14,7 @@ import java.util.List;
  * @param nextAgenda the decisions that go on their body's next agenda as soon as they are open
  * @param holdsMeetingActions whether one is opened for each body and year, to hold the actions from
  *     its meetings
+ * @param periodReport the report on a year or quarter that it produces
  */
 public record MatterType(
     String prefix,
@@ -20,7 +22,8 @@ public record MatterType(
     List<String> columns,
     List<String> score,
     List<String> nextAgenda,
-    boolean holdsMeetingActions) {
+    boolean holdsMeetingActions,
+    Optional<PeriodReportTemplate> periodReport) {
   /** The id of the question that every matter is opened with. */
   public static final String TITLE = "title";
 

@@ -29,6 +29,7 @@ import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.participants.CaseParticipants;
 import org.candour.engine.participants.CaseParticipants.Involvement;
 import org.candour.engine.participants.CaseParticipants.InvolvementKind;
+import org.candour.engine.reports.SectionRequests;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -159,6 +160,15 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
                 .flatMap(concern -> parties(concern, agencies)))
         .forEach(party -> all.putIfAbsent(party.code(), party));
     granted(record).forEach(party -> all.put(party.code(), party));
+    if (whole.matter().isPresent()) {
+      SectionRequests.in(caseFile.journal())
+          .authors()
+          .map(Parties::person)
+          .forEach(
+              code ->
+                  all.putIfAbsent(
+                      code, new Party(code, "Asked to write a section", Optional.empty())));
+    }
     Contacts.lead(caseFile.journal())
         .map(Parties::person)
         .ifPresent(

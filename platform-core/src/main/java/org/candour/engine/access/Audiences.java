@@ -83,6 +83,8 @@ public final class Audiences {
                   ReportEvent.ReportSubmitted.class,
                   ReportEvent.ReportSignedOff.class,
                   ReportEvent.ReportReturned.class,
+                  ReportEvent.ReportSectionRequested.class,
+                  ReportEvent.ReportFiguresFrozen.class,
                   ScrutinyEvent.ScrutinyNoted.class,
                   ScrutinyEvent.ChallengeAnswered.class)),
           Map.entry(

@@ -47,6 +47,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.casemigration.CaseMigrationValidator;
 import org.candour.engine.files.AttachmentValidator;
+import org.candour.engine.reports.PeriodReportStatus;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.SeparationOfDuties;
 import org.candour.engine.validation.ValidationResult;
@@ -122,7 +123,11 @@ public final class CaseEventValidator {
     } else if (event instanceof PublicationEvent publicationEvent) {
       new PublicationValidator(context, caseFile, readership, result).validate(publicationEvent);
     } else if (event instanceof ReportEvent reportEvent) {
-      new ReportValidator(context, caseFile, readership, result).validate(reportEvent);
+      PeriodReportStatus.of(context.assessment(), caseFile.journal())
+          .ifPresentOrElse(
+              status -> new PeriodReportValidator(status, context, result).validate(reportEvent),
+              () ->
+                  new ReportValidator(context, caseFile, readership, result).validate(reportEvent));
     } else if (event instanceof CommentEvent commentEvent) {
       new CommentValidator(context, caseFile, result).validate(commentEvent);
     } else if (event instanceof LearningEvent learningEvent) {

@@ -50,11 +50,17 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
 
   /** Returns attendance since a day, in the order in which members were first expected. */
   public List<Member> since(LocalDate first) {
+    return between(first, LocalDate.MAX);
+  }
+
+  /** Returns attendance from one day to another, inclusive. */
+  public List<Member> between(LocalDate first, LocalDate last) {
     Map<PersonId, Member> members = new LinkedHashMap<>();
     meetings()
         .flatMap(meeting -> new MeetingReader(bodyFile, now).read(meeting).stream())
         .filter(meeting -> !meeting.cancelled() && meeting.attended())
         .filter(meeting -> !meeting.startsAt().day().isBefore(first))
+        .filter(meeting -> !meeting.startsAt().day().isAfter(last))
         .forEach(meeting -> count(meeting, members));
     return List.copyOf(members.values());
   }

@@ -61,7 +61,8 @@ public record ReportStatus(
           submittedBy = Optional.of(author);
         }
         response = Optional.empty();
-      } else {
+      } else if (event instanceof ReportEvent.ReportSignedOff
+          || event instanceof ReportEvent.ReportReturned) {
         response = Optional.of(entry);
         everSigned |= event instanceof ReportEvent.ReportSignedOff;
       }

@@ -30,7 +30,8 @@ public record ReportTask(
     MAKE_CHANGES,
     CONFIRM_PUBLICATION,
     CHANGE_PUBLICATION,
-    PUBLISH
+    PUBLISH,
+    WRITE_SECTION
   }
 
   /** Returns the task's name, such as "Sign off the report". */
@@ -41,12 +42,37 @@ public record ReportTask(
       case CONFIRM_PUBLICATION -> "Check and confirm the " + report;
       case CHANGE_PUBLICATION -> "Make the requested changes to the " + report;
       case PUBLISH -> "Release the confirmed " + report;
+      case WRITE_SECTION -> "Write the report section " + report;
     };
   }
 
   /** Whether the task is about publishing, rather than the report to an outside body. */
   public boolean isPublication() {
-    return kind != Kind.SIGN_OFF && kind != Kind.MAKE_CHANGES;
+    return kind != Kind.SIGN_OFF && kind != Kind.MAKE_CHANGES && kind != Kind.WRITE_SECTION;
+  }
+
+  /** Returns the sections of a report on a period that a person has been asked to write. */
+  public static List<ReportTask> ofSections(
+      Assessment assessment, List<JournalEntry> journal, PersonId person) {
+    return PeriodReportStatus.of(assessment, journal).stream()
+        .flatMap(
+            status ->
+                status.template().sections().stream()
+                    .flatMap(
+                        section ->
+                            status
+                                .outstanding(section.id())
+                                .filter(request -> request.author().equals(person))
+                                .map(
+                                    request ->
+                                        new ReportTask(
+                                            assessment.reference().orElse(""),
+                                            request.review(),
+                                            "“" + section.name() + "”",
+                                            Kind.WRITE_SECTION,
+                                            Optional.of(request.due())))
+                                .stream()))
+        .toList();
   }
 
   /** Returns a person's tasks on the releases of a review. Does not check access. */

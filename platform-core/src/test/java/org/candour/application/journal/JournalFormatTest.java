@@ -277,6 +277,9 @@ class JournalFormatTest {
         new PublicationEvent.ReleaseKept("review-1", "publish"),
         new ReportEvent.ReportSectionSaved("review-1", "analysis", ANSWERS),
         new ReportEvent.ReportSubmitted("review-1", MO),
+        new ReportEvent.ReportSectionRequested(
+            "review-1", "analysis", MO, LocalDate.of(2026, 3, 20)),
+        new ReportEvent.ReportFiguresFrozen("review-1", ANSWERS),
         new ReportEvent.ReportSignedOff("review-1", 7),
         new ReportEvent.ReportReturned("review-1", 7, ANSWERS),
         new FamilyEvent.RelativeAdded("relative-1", ANSWERS),

@@ -44,6 +44,7 @@ public final class SemanticChecks {
           new PaperEntriesCheck(),
           new ReportCheck(),
           new MatterCheck(),
+          new PeriodReportCheck(),
           new PublicationCheck(),
           new ChronologyFieldCheck(),
           new DocumentCheck(),

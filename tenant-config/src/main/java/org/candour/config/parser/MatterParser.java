@@ -13,6 +13,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 
 /** Parses the keys that make a review type a matter. */
@@ -20,7 +21,7 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
   private static final String PREFIX = "reference prefix";
   private static final String ACTIONS = "holds meeting actions";
   private static final List<String> KEYS =
-      List.of(PREFIX, "register", "columns", "score", "next agenda", ACTIONS);
+      List.of(PREFIX, "register", "columns", "score", "next agenda", ACTIONS, "period report");
 
   Optional<MatterType> matter(YamlSection section) {
     boolean matter = section.flag("matter", false);
@@ -46,7 +47,8 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             section.texts("columns").stream().map(YamlNode.Text::text).toList(),
             section.texts("score").stream().map(YamlNode.Text::text).toList(),
             section.texts("next agenda").stream().map(steps::checkDecision).toList(),
-            section.flag(ACTIONS, false));
+            section.flag(ACTIONS, false),
+            section.subsection("period report", new PeriodReportParser(context)::report));
     if (!matter) {
       KEYS.stream()
           .filter(section::peek)
@@ -82,6 +84,17 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
       fields.add(
           new Field(MatterType.YEAR, "Year", Optional.empty(), FieldKind.NUMBER, List.of(), false));
     }
+    if (matter.periodReport().isPresent()) {
+      fields.add(
+          new Field(
+                  PeriodReportTemplate.PERIOD_DATE,
+                  "A date in the period that it covers",
+                  Optional.of("Leave this blank for the last period that has ended."),
+                  FieldKind.DAY,
+                  List.of(),
+                  false)
+              .allowingFuture());
+    }
     Stream<PathwayQuestion> builtIn =
         fields.stream()
             .filter(
@@ -90,7 +103,12 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             .map(
                 field ->
                     new PathwayQuestion(
-                        field, Optional.of(referral.rule()), Set.of(), Optional.empty(), Set.of()));
+                        field,
+                        Optional.of(referral.rule())
+                            .filter(rule -> !field.id().equals(PeriodReportTemplate.PERIOD_DATE)),
+                        Set.of(),
+                        Optional.empty(),
+                        Set.of()));
     return new ReviewType.Referral(
         referral.rule(),
         referral.by(),

@@ -3,6 +3,7 @@ package org.candour.config.prose;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.domain.form.Field;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.Prohibition;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.WeightedCriterion;
@@ -54,6 +55,8 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
                 .asSentence(
                     type.isMatter() ? "This needs no case." : "This applies to every case."));
     type.matter().ifPresent(matter -> new MatterDescriber(type, matter).addTo(clauses));
+    PeriodReportTemplate.of(type)
+        .ifPresent(report -> new PeriodReportDescriber(displayNames, type, report).addTo(clauses));
     type.otherwise()
         .ifPresent(where -> clauses.forKey("otherwise").addStatement(rule, "Other cases", where));
     clauses

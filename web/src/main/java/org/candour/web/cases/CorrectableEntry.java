@@ -28,6 +28,8 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
           ReportEvent.ReportSubmitted.class,
           ReportEvent.ReportSignedOff.class,
           ReportEvent.ReportReturned.class,
+          ReportEvent.ReportSectionRequested.class,
+          ReportEvent.ReportFiguresFrozen.class,
           PublicationEvent.ReleasePrepared.class,
           PublicationEvent.ReleaseSubmitted.class,
           PublicationEvent.ReleaseConfirmed.class,

@@ -13,6 +13,7 @@ import org.candour.application.request.Caller;
 record Menu(String base, MenuSection current) {
   List<Link> links(Caller caller) {
     Link home = link("Home", MenuSection.WORK);
+    Link overview = link("Overview", MenuSection.OVERVIEW);
     Link cases = link("Cases", MenuSection.CASES);
     Link meetings = link("Meetings", MenuSection.MEETINGS);
     Link actions = link("Actions", MenuSection.ACTIONS);
@@ -21,7 +22,14 @@ record Menu(String base, MenuSection current) {
     return switch (caller.role()) {
       case BUSINESS_UNIT ->
           List.of(
-              home, cases, meetings, business, actions, link("People", MenuSection.PEOPLE), policy);
+              home,
+              overview,
+              cases,
+              meetings,
+              business,
+              actions,
+              link("People", MenuSection.PEOPLE),
+              policy);
       case SCRUTINEER ->
           List.of(
               home,
@@ -34,7 +42,8 @@ record Menu(String base, MenuSection current) {
               policy);
       case CHAIR ->
           List.of(
-              link("Overview", MenuSection.WORK),
+              home,
+              overview,
               link("Approvals", MenuSection.APPROVALS),
               cases,
               meetings,

@@ -14,6 +14,7 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -21,6 +22,7 @@ import org.candour.engine.documents.Comments;
 import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.ReviewDocuments;
 import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
@@ -79,6 +81,20 @@ public record StepDocuments(List<Link> toRead, List<UploadForm> uploads) {
   private static List<Link> toRead(CaseView view, ReviewStatus review, String step) {
     ReviewDocuments documents = ReviewDocuments.of(review, view.history());
     List<Link> links = new ArrayList<>();
+    PeriodReportTemplate.of(review.type())
+        .ifPresent(
+            report ->
+                links.add(
+                    Link.to(
+                        report
+                                .draftingStep(review.type())
+                                .filter(drafting -> drafting.id().equals(step))
+                                .isPresent()
+                            ? "The report drafted from the records. Send it from there, or attach your own version below"
+                            : "The report, with any changes to the records since its figures were frozen",
+                        Urls.of("p", view.caller().who().partnership().value(), "reports")
+                            + "?reference="
+                            + Urls.encode(view.reference()))));
     for (ReviewDocument document : ReviewDocument.of(review.type())) {
       if (document.signOffs().stream().anyMatch(signOff -> signOff.id().equals(step))) {
         long open = Comments.on(documents, document.id()).unanswered();

@@ -19,6 +19,7 @@ import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.matters.MatterRegister;
 import org.candour.application.request.Caller;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
@@ -84,9 +85,13 @@ public class BusinessController {
 
   @GET
   @Path("{register}/open")
-  public Response form(@PathParam("register") String type, @Context SecurityContext security) {
+  public Response form(
+      @PathParam("register") String id,
+      @QueryParam("period") @DefaultValue("") String period,
+      @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
-    return show(200, caller, type(caller, type), FormData.empty(), List.of());
+    ReviewType type = type(caller, id);
+    return show(200, caller, type, OpenMatterPage.prefilled(type, period), List.of());
   }
 
   @POST
@@ -111,8 +116,13 @@ public class BusinessController {
             .matters()
             .open(caller.who(), id, answers.values(), CommandOptionFields.options(formData)),
         view ->
-            PageResponses.redirectTo(
-                CaseHeader.url(caller, view.reference()), FlashMessage.MATTER_OPENED),
+            PeriodReportTemplate.of(type).isPresent()
+                ? PageResponses.redirectTo(
+                    Urls.of("p", partnership, "reports")
+                        + "?reference="
+                        + Urls.encode(view.reference()))
+                : PageResponses.redirectTo(
+                    CaseHeader.url(caller, view.reference()), FlashMessage.MATTER_OPENED),
         (status, reasons) ->
             show(
                 status,

@@ -1,11 +1,17 @@
 package org.candour.web.matters;
 
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import org.candour.application.request.Caller;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.ReportPeriod;
 import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
 
@@ -18,6 +24,25 @@ public record OpenMatterPage(
     List<Question> asks,
     CommandOptionFields commandOptions,
     ErrorSummary errors) {
+  /**
+   * Returns the form of a report on a period, with its title and period filled in, or an empty one.
+   */
+  static FormData prefilled(ReviewType type, String periodId) {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    PeriodReportTemplate.of(type)
+        .flatMap(report -> ReportPeriod.parse(periodId, report.yearBegins(), report.months()))
+        .ifPresent(
+            period -> {
+              String date = FormAnswers.ANSWER + PeriodReportTemplate.PERIOD_DATE;
+              fields.putSingle(
+                  FormAnswers.ANSWER + MatterType.TITLE, type.name() + ", " + period.label());
+              fields.putSingle(date + "-day", "1");
+              fields.putSingle(date + "-month", String.valueOf(period.start().getMonthValue()));
+              fields.putSingle(date + "-year", String.valueOf(period.start().getYear()));
+            });
+    return new FormData(fields);
+  }
+
   static OpenMatterPage of(
       Caller caller, ReviewType type, FormData formData, List<FieldError> wrong) {
     String register = RegisterPage.url(caller, type.id());

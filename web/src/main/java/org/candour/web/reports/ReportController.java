@@ -24,6 +24,7 @@ import org.candour.application.command.ReportCommand;
 import org.candour.application.reports.ReportSection;
 import org.candour.application.reports.ReportView;
 import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.access.DeclarationLinks;
@@ -69,6 +70,13 @@ public class ReportController {
 
   private Response declareFirst(SecurityContext security) {
     CaseView view = callers.openCase(partnership, reference, security);
+    if (view.assessment()
+        .matter()
+        .flatMap(matter -> PeriodReportTemplate.of(matter.type()))
+        .isPresent()) {
+      return PageResponses.redirectTo(
+          Urls.of("p", partnership, "reports") + "?reference=" + Urls.encode(view.reference()));
+    }
     if (view.toDeclare().isEmpty()) {
       throw new NotFoundException();
     }

@@ -13,6 +13,7 @@ import org.candour.application.request.Caller;
 import org.candour.application.webhooks.WebhookService;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.reports.ReportTask;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -62,7 +63,7 @@ public class AttentionLinks {
             task ->
                 Link.to(
                     task.name()
-                        + " for case "
+                        + (task.kind() == ReportTask.Kind.WRITE_SECTION ? " for " : " for case ")
                         + task.reference()
                         + task.dueDate().map(day -> ", due " + LondonTime.format(day)).orElse(""),
                     CaseHeader.url(caller, task.reference())

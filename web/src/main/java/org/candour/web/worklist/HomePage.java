@@ -119,10 +119,9 @@ public record HomePage(
 
   String title() {
     return switch (role) {
-      case CHAIR -> "Overview";
       case AGENCY_CONTACT -> "Your requests";
       case REVIEWER -> "Your reviews";
-      case BUSINESS_UNIT, SCRUTINEER, MEMBER -> "Home";
+      case BUSINESS_UNIT, SCRUTINEER, CHAIR, MEMBER -> "Home";
     };
   }
 

@@ -179,9 +179,11 @@ class HomePageTest {
             Page.of(caller(role), MenuSection.WORK, "").menu().stream().map(Link::text).toList();
 
     assertThat(menu.apply(PrimaryRole.BUSINESS_UNIT))
-        .containsExactly("Home", "Cases", "Meetings", "Business", "Actions", "People", "Policy");
+        .containsExactly(
+            "Home", "Overview", "Cases", "Meetings", "Business", "Actions", "People", "Policy");
     assertThat(menu.apply(PrimaryRole.CHAIR))
-        .containsExactly("Overview", "Approvals", "Cases", "Meetings", "Business", "Actions");
+        .containsExactly(
+            "Home", "Overview", "Approvals", "Cases", "Meetings", "Business", "Actions");
     assertThat(menu.apply(PrimaryRole.MEMBER))
         .containsExactly("Home", "Meetings", "Cases", "Business", "Actions");
     assertThat(menu.apply(PrimaryRole.AGENCY_CONTACT)).containsExactly("Requests", "Actions");

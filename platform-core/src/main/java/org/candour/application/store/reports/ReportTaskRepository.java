@@ -8,6 +8,9 @@ import org.candour.domain.tenancy.PersonId;
 /** The projection of who has to act next on each review's report. */
 public interface ReportTaskRepository {
 
+  /** Follows the review's id in the key of a request for a section. */
+  String SECTION = "/s";
+
   /** Identifies a report. */
   record ReportKey(String caseId, String review) {}
 

@@ -11,6 +11,7 @@ import org.candour.domain.form.CaseReferences;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.MatterAnswers;
 import org.candour.web.cases.CaseHeader;
@@ -23,9 +24,14 @@ import org.candour.web.form.AnswerLine;
  *
  * @param register the register that lists it
  * @param scores its scores, newest first
+ * @param reportHref the report on a period that it produces; empty if it has none
  */
 public record MatterPage(
-    Link register, List<Detail> details, List<String> factors, List<Score> scores) {
+    Link register,
+    List<Detail> details,
+    List<String> factors,
+    List<Score> scores,
+    String reportHref) {
   /** The page of a reader who sees the whole matter. */
   public record Full(MatterPage matter, CasePage overview, List<Link> actions) {}
 
@@ -68,7 +74,12 @@ public record MatterPage(
             .map(answer -> detail(answer, caller, openableCases))
             .toList(),
         factors.stream().map(Field::label).toList(),
-        scores);
+        scores,
+        PeriodReportTemplate.of(matter.type()).isPresent()
+            ? Urls.of("p", caller.who().partnership().value(), "reports")
+                + "?reference="
+                + Urls.encode(matter.reference())
+            : "");
   }
 
   private static Detail detail(MatterView.Answer answer, Caller caller, Set<String> openable) {

@@ -1,0 +1,154 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.ReportingFixture.user;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.board.BoardOverview;
+import org.candour.application.board.BoardOverviewService;
+import org.candour.application.board.ReviewLog;
+import org.candour.application.command.AccessCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.web.board.BoardOverviewPage;
+import org.candour.web.board.ReviewLogPage;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("The partnership overview")
+class BoardOverviewTest {
+
+  private static final TenantUser MK = user("mk-together", "grace-adeyemi");
+  private static final TenantUser MEMBER = user("mk-together", "dev-sandhu");
+
+  private static ReportingFixture fixture;
+  private static BoardOverviewService overviews;
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = new ReportingFixture();
+    overviews = fixture.casework.boardOverview();
+    fixture.addDemoCases("mk-together");
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  @Test
+  void says_no_reviews_rather_than_zero_per_cent() {
+    BoardOverview empty = view(user("stockport", "ben-yardley"), "2026-04");
+
+    assertThat(page(empty))
+        .contains(
+            "No full reviews are under way", "No reviews reached a decision", "Import your history")
+        .doesNotContain("0%");
+  }
+
+  @Test
+  void is_not_for_agency_contacts_or_for_part_of_a_year() {
+    assertThat(overviews.view(user("mk-together", "nina-calloway"), Optional.empty())).isEmpty();
+    assertThat(overviews.view(MK, Optional.of("2025-05"))).isEmpty();
+  }
+
+  @Test
+  void charts_each_live_review_against_its_target() {
+    BoardOverview overview = view(MK, "2026-04");
+
+    assertThat(overview.liveReviews().rows())
+        .hasSize(1)
+        .allMatch(row -> row.get(0).startsWith("MK-") && !row.get(3).equals("Not set"));
+    assertThat(page(overview))
+        .contains(
+            "Months since the decision to review",
+            "To decide",
+            "To challenge",
+            "numbers are exact");
+    assertThat(page(view(MEMBER, "2026-04")))
+        .contains("Fewer than 5 full reviews are under way")
+        .doesNotContain(overview.liveReviews().rows().get(0).get(0));
+  }
+
+  @Test
+  void draws_three_reviews_as_three_dots_only_for_a_reader_of_all_three() {
+    fixture.importReviews(MK, 3, "child-rapid-review", "lcspr", LocalDate.of(2015, 5, 5));
+
+    assertThat(
+            view(user("mk-together", "imran-qureshi"), "2015-04")
+                .timeliness()
+                .toSvg()
+                .orElseThrow()
+                .split("<circle", -1))
+        .hasSize(4);
+    assertThat(view(MEMBER, "2015-04").charts().subList(1, 4))
+        .allMatch(chart -> chart.rows().isEmpty());
+    assertThat(overviews.paper(MK, Optional.of("2015-04"), false).orElseThrow().toString())
+        .contains("3 of 3 reviews");
+    assertThat(overviews.paper(MK, Optional.of("2015-04"), true).orElseThrow().toString())
+        .doesNotContain("3 of 3", "OLD-", "MK-20", "Information sharing");
+  }
+
+  @Test
+  void withholds_a_total_that_exceeds_the_annual_reports_by_one_child() {
+    fixture.importReviews(MK, 6, "child-rapid-review", "lcspr", LocalDate.of(2005, 5, 5));
+    assertThat(view(MEMBER, "2005-04").themes().rows())
+        .containsExactly(List.of("Information sharing", "0", "0", "6"));
+
+    fixture.importReviews(MK, 1, "child-death-review", "found", LocalDate.of(2005, 5, 5));
+    assertThat(view(MEMBER, "2005-04").themes().rows()).isEmpty();
+    assertThat(view(MK, "2005-04").themes().rows())
+        .containsExactly(List.of("Information sharing", "0", "0", "7"));
+  }
+
+  @Test
+  void leaves_a_conflict_of_interest_out_of_every_number() {
+    TenantUser director = user("mk-together", "helen-marsh");
+    ReviewLog before = overviews.log(director, Optional.empty()).orElseThrow();
+    String reference = before.entries().get(0).review().reference();
+    done(
+        fixture
+            .casework
+            .access()
+            .execute(
+                MK,
+                reference,
+                new AccessCommand.DeclareConflict(director.person(), "A neighbour."),
+                CommandOptions.now()));
+
+    ReviewLog after = overviews.log(director, Optional.empty()).orElseThrow();
+    assertThat(after.entries()).hasSize(before.entries().size() - 1);
+    assertThat(after.unopened()).isEqualTo(before.unopened());
+    assertThat(page(view(director, "2026-04")))
+        .doesNotContain(reference)
+        .contains("conflict of interest is not counted");
+  }
+
+  @Test
+  void the_review_log_lists_outcomes_and_endorsements() throws IOException {
+    ReviewLog log = overviews.log(MK, Optional.empty()).orElseThrow();
+    ByteArrayOutputStream workbook = new ByteArrayOutputStream();
+    log.spreadsheet().writeTo(workbook);
+
+    assertThat(fixture.render(log.caller(), "board/log.vm", ReviewLogPage.of(log)))
+        .contains("Safeguarding Adult Review", "Scrutineer: awaited");
+    assertThat(workbook.size()).isPositive();
+  }
+
+  private static BoardOverview view(TenantUser user, String year) {
+    return overviews.view(user, Optional.of(year)).orElseThrow();
+  }
+
+  private static String page(BoardOverview overview) {
+    return fixture.render(overview.caller(), "board/overview.vm", BoardOverviewPage.of(overview));
+  }
+}

@@ -1,0 +1,530 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.ReportingFixture.TODAY;
+import static org.candour.deploy.demo.ReportingFixture.user;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.ActionCommand;
+import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.AttendanceCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.MeetingCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PeriodReportCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.PublicationCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.periodreports.PeriodReportService;
+import org.candour.application.periodreports.PeriodReportView;
+import org.candour.application.periodreports.ReportKey;
+import org.candour.application.periodreports.ReportTable;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.reports.ReportTask;
+import org.candour.web.form.FormData;
+import org.candour.web.periodreports.PeriodReportPage;
+import org.candour.web.periodreports.ReportListPage;
+import org.candour.web.periodreports.SectionPage;
+import org.candour.web.periodreports.TableSourcesPage;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("database")
+@DisplayName("An annual or highlight report")
+class PeriodReportTest {
+
+  private static final TenantUser MK = user("mk-together", "grace-adeyemi");
+  private static final TenantUser DELIVERY = user("mk-together", "dev-sandhu");
+  private static final TenantUser DUDLEY = user("dudley", "angela-dunn");
+  private static final TenantUser KENT = user("kent", "diane-whitlock");
+  private static final String ANNUAL = "annual-safeguarding-report";
+  private static final String REVIEW = "review-1";
+  private static final CommandOptions NOW = CommandOptions.now();
+
+  private static ReportingFixture fixture;
+  private static Casework casework;
+  private static PeriodReportService reports;
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = new ReportingFixture();
+    casework = fixture.casework;
+    reports = casework.periodReports();
+    fixture.addDemoCases("mk-together");
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mk-together,grace-adeyemi",
+    "dudley,angela-dunn",
+    "kent,diane-whitlock",
+    "stockport,ben-yardley"
+  })
+  void is_drafted_before_anyone_starts_it(String partnership, String person) {
+    TenantUser unit = user(partnership, person);
+    List<PeriodReportService.Summary> listed = reports.list(unit);
+    PeriodReportView draft = view(unit, new ReportKey(listed.get(0).type().id(), "2026-04"));
+
+    assertThat(
+            fixture.render(
+                draft.caller(), "periodreports/list.vm", ReportListPage.of(draft.caller(), listed)))
+        .contains("2025 to 2026");
+    assertThat(page(draft))
+        .contains(
+            "Start this report",
+            "What cannot yet be evidenced",
+            "The views of children and families",
+            "before the end of the period");
+  }
+
+  @Test
+  void figures_are_as_at_the_years_end_and_link_to_their_rows() {
+    fixture.importReviews(MK, 6, "child-rapid-review", "lcspr", LocalDate.of(2015, 5, 5));
+    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2016, 2, 2));
+    ReportKey key = new ReportKey(ANNUAL, "2015-04");
+    PeriodReportView exact = view(MK, key);
+
+    assertThat(rows(exact, "incidents--referrals"))
+        .containsExactly("Received 7", "Closed 6", "Open at the end 1");
+    assertThat(rows(exact, "effect--impact")).contains("Practice has improved 6");
+    ReportTable table = exact.table("incidents--referrals").orElseThrow();
+    assertThat(table.lines().get(1).sources()).hasSize(6);
+    assertThat(
+            fixture.render(
+                exact.caller(), "periodreports/sources.vm", TableSourcesPage.of(exact, table)))
+        .contains("Closed: 6", "/history/");
+
+    PeriodReportView limited = view(DELIVERY, key);
+    assertThat(rows(limited, "incidents--referrals"))
+        .containsExactly("Received 7", "Closed withheld", "Open at the end fewer than 5");
+    assertThat(page(limited))
+        .doesNotContain("Concerns were not shared", "OLD-")
+        .contains("not complete for you");
+    assertThat(reports.paper(MK, key).orElseThrow().toString())
+        .contains("[Open at the end, fewer than 5]")
+        .doesNotContain("OLD-", "Private title");
+  }
+
+  @Test
+  void lists_every_statutory_review_however_few() {
+    fixture.importReviews(DUDLEY, 1, "safeguarding-adult-review", "sar", LocalDate.of(2018, 12, 4));
+    fixture.importReviews(
+        DUDLEY, 1, "safeguarding-adult-review", "discretionary-sar", LocalDate.of(2020, 1, 7));
+
+    assertThat(
+            reports
+                .paper(DUDLEY, new ReportKey("partnership-annual-report", "2019-04"))
+                .orElseThrow()
+                .toString())
+        .contains(
+            "[Review 1\nSafeguarding Adult Review, June 2019, Concerns were not shared.]",
+            "[Review 2, Discretionary Safeguarding Adult Review, January 2020]",
+            "[Review 1, Agree a protocol.");
+  }
+
+  @Test
+  void gives_the_reason_for_not_acting_but_quotes_no_name() {
+    ReportKey key = new ReportKey(ANNUAL, "2026-04");
+    String reference =
+        view(MK, key)
+            .table("adult-open--open-reviews")
+            .orElseThrow()
+            .lines()
+            .get(0)
+            .sources()
+            .get(0)
+            .review()
+            .reference();
+    String name =
+        casework.cases().view(MK, reference).orElseThrow().history().stream()
+            .flatMap(entry -> Stream.ofNullable(entry.what().answers().get("subject-name")))
+            .findFirst()
+            .orElseThrow()
+            .words();
+    done(
+        casework
+            .cases()
+            .execute(
+                MK,
+                reference,
+                new ActionCommand.AgreeActions(
+                    REVIEW,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of("Write to the family of " + name + "."),
+                    List.of()),
+                NOW));
+    List<ActionPlan.Recommendation> made =
+        casework.cases().view(MK, reference).orElseThrow().assessment().plan().recommendations();
+    done(
+        casework
+            .cases()
+            .execute(
+                MK,
+                reference,
+                new ActionCommand.AnswerRecommendation(
+                    made.get(made.size() - 1).recommendation(),
+                    ActionPlanEvent.RecommendationAnswered.Response.NOT_ACCEPTED,
+                    Optional.of("The coroner has written."),
+                    Optional.empty()),
+                NOW));
+
+    assertThat(page(view(MK, key)))
+        .contains("Not accepted. The coroner has written.", "may identify a person")
+        .doesNotContain(name);
+    assertThat(page(view(DELIVERY, key))).doesNotContain("The coroner has written.");
+  }
+
+  @Test
+  void a_section_is_requested_from_an_author_who_sees_nothing_else() {
+    ReportKey key = start(MK, ANNUAL, "2012-04");
+    TenantUser teacher = user("mk-together", "nina-calloway");
+    assertThat(reports.view(teacher, key)).isEmpty();
+    assertThat(refusal(request(key, teacher, TODAY.minusDays(1))))
+        .contains("today or in the future");
+    done(write(MK, key, "voices", "Parents joined a forum.", 0));
+    done(request(key, teacher, TODAY.plusDays(9)));
+
+    assertThat(casework.reports().tasks(teacher))
+        .extracting(ReportTask::name)
+        .containsExactly("Write the report section “How education is represented”");
+    PeriodReportView own = view(teacher, key);
+    assertThat(own.sections())
+        .extracting(PeriodReportView.Section::id)
+        .containsExactly("education");
+    assertThat(
+            casework
+                .cases()
+                .view(teacher, own.reference().orElseThrow())
+                .orElseThrow()
+                .history()
+                .toString())
+        .doesNotContain("Parents joined");
+    assertThat(refusal(write(teacher, key, "voices", "Mine.", 0)))
+        .contains("Only those who produce");
+    assertThat(
+            fixture.render(
+                own.caller(),
+                "periodreports/section.vm",
+                SectionPage.of(
+                    own,
+                    own.sections().get(0),
+                    reports.authors(teacher, key, "education"),
+                    FormData.empty(),
+                    false,
+                    List.of())))
+        .contains("Requested from Nina Calloway")
+        .doesNotContain("Request this section");
+
+    done(write(teacher, key, "education", "Two heads joined.", 0));
+    assertThat(casework.reports().tasks(teacher)).isEmpty();
+    assertThat(write(MK, key, "education", "An older form.", 0))
+        .isInstanceOf(Outcome.Changed.class);
+  }
+
+  @Test
+  void there_is_one_for_each_whole_period() {
+    start(MK, ANNUAL, "2010-04");
+
+    assertThat(refusal(open(MK, ANNUAL, LocalDate.of(2011, 3, 31))))
+        .contains("already a report for 2010 to 2011");
+    assertThat(Stream.of("2010-05", "2027-04", "2010", ""))
+        .allMatch(period -> reports.view(MK, new ReportKey(ANNUAL, period)).isEmpty());
+  }
+
+  @Test
+  void is_frozen_when_sent_and_notes_later_differences() {
+    fixture.importReviews(KENT, 6, "rapid-review", "alternative", LocalDate.of(2021, 5, 4));
+    ReportKey key = start(KENT, "partners-yearly-report", "2021-04");
+    assertThat(refusal(reports.send(KENT, key, fixture.attachments)))
+        .contains("Write the section “Independent scrutiny”");
+    writeAll(KENT, key);
+    String reference = done(reports.send(KENT, key, fixture.attachments)).reference().orElseThrow();
+    assertThat(refusal(write(KENT, key, "reforms", "More.", 0))).contains("sent for approval");
+
+    fixture.importReviews(KENT, 1, "rapid-review", "alternative", LocalDate.of(2021, 6, 1));
+    TenantUser chair = user("kent", "steven-barnes");
+    assertThat(rows(view(KENT, key), "incidents--referrals")).contains("Received 6");
+    assertThat(page(view(KENT, key))).contains("“Received” was 6 and is now 7");
+    assertThat(view(chair, key).differences()).contains("Referrals: the records have changed.");
+
+    done(
+        casework
+            .cases()
+            .execute(
+                chair,
+                reference,
+                new DecisionCommand.Decide(REVIEW, "approval", "amend", Map.of()),
+                NOW));
+    assertThat(rows(view(KENT, key), "incidents--referrals")).contains("Received 7");
+    assertThat(done(reports.send(KENT, key, fixture.attachments)).differences()).isEmpty();
+    done(
+        casework
+            .cases()
+            .execute(
+                chair,
+                reference,
+                new DecisionCommand.Decide(REVIEW, "approval", "approved", Map.of()),
+                NOW));
+    assertThat(reports.paper(KENT, key).orElseThrow().marking()).isEqualTo("OFFICIAL");
+
+    publish(reference, chair);
+    assertThat(view(KENT, key).state()).isEqualTo(PeriodReportView.State.PUBLISHED);
+  }
+
+  private static void publish(String reference, TenantUser checker) {
+    String step = "published";
+    long file =
+        fixture
+            .publications
+            .view(KENT, reference)
+            .orElseThrow()
+            .release(REVIEW, step)
+            .orElseThrow()
+            .offered()
+            .get(0)
+            .file()
+            .place();
+    long draft =
+        done(fixture.publications.execute(
+                KENT,
+                reference,
+                new PublicationCommand.PrepareRelease(
+                    REVIEW,
+                    step,
+                    Optional.empty(),
+                    List.of(file),
+                    "Yearly report",
+                    "Our year.",
+                    "",
+                    ""),
+                NOW))
+            .release(REVIEW, step)
+            .orElseThrow()
+            .status()
+            .draft()
+            .orElseThrow()
+            .number();
+    done(
+        fixture.publications.execute(
+            KENT,
+            reference,
+            new PublicationCommand.SubmitRelease(
+                REVIEW, step, draft, Optional.of(checker.person()), "", true),
+            NOW));
+    done(
+        fixture.publications.execute(
+            checker, reference, new PublicationCommand.ConfirmRelease(REVIEW, step, draft), NOW));
+    done(fixture.publicPage.turn(KENT, true));
+    done(
+        fixture.publications.execute(
+            KENT,
+            reference,
+            new PublicationCommand.PublishRelease(REVIEW, step, draft, true, "", Map.of()),
+            NOW));
+  }
+
+  @Test
+  void is_not_sent_by_a_person_who_cannot_open_what_it_quotes() {
+    fixture.importReviews(MK, 1, "adult-rapid-review", "sar", LocalDate.of(2008, 5, 6));
+    ReportKey key = start(MK, ANNUAL, "2008-04");
+
+    assertThat(refusal(reports.send(DELIVERY, key, fixture.attachments)))
+        .contains("would be incomplete");
+  }
+
+  @Test
+  void a_highlight_report_goes_to_the_partnership_and_says_none_for_a_quiet_quarter() {
+    ReportKey key = start(MK, "delivery-highlight-report", "2005-07");
+    writeAll(DELIVERY, key);
+    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments));
+
+    assertThat(page(sent))
+        .contains(
+            "July to September 2005",
+            "No actions were completed.",
+            "No actions were overdue.",
+            "None.");
+    assertThat(casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow().meetings())
+        .extracting(CaseView.MeetingLink::body)
+        .containsExactly("mktsp");
+  }
+
+  @Test
+  void the_child_death_report_counts_coded_answers_and_needs_its_three_sections() {
+    Map<String, Value> facts =
+        Map.of(
+            "subject",
+            new Value.Choice("child"),
+            "died",
+            new Value.YesNo(true),
+            "birth",
+            new Value.Choice("live"),
+            "normally-resident",
+            new Value.YesNo(true),
+            "place-of-death",
+            new Value.Choice("our-area"));
+    String reference =
+        done(casework
+                .cases()
+                .refer(
+                    MK,
+                    new ReferralCommand.Refer("child-death-review", "mkuh", facts, Map.of()),
+                    NOW))
+            .reference();
+    decideAtMeeting(reference);
+    ReportKey key = start(MK, "child-death-annual-report", "2026-04");
+
+    assertThat(rows(view(MK, key), "themes--death-category"))
+        .contains("Infection 1", "Malignancy 0");
+    assertThat(reports.paper(MK, key).orElseThrow().toString())
+        .contains("[All, fewer than 5]")
+        .doesNotContain("Infection", "No modifiable");
+    assertThat(refusal(reports.send(MK, key, fixture.attachments)))
+        .contains(
+            "Themes in child deaths", "last year's actions", "Recommendations for future work");
+  }
+
+  private static void decideAtMeeting(String reference) {
+    String body = "child-death";
+    String meeting =
+        done(casework
+                .meetings()
+                .call(MK, body, new AtInstant(casework.now()), MeetingMode.IN_ROOM, NOW))
+            .status()
+            .meeting();
+    String item =
+        atMeeting(meeting, new AgendaCommand.ListItem(reference, REVIEW, "modifiable-factors"))
+            .status()
+            .items()
+            .get(0)
+            .item();
+    for (String seat : List.of("public-health mkcc", "health icb", "police tvp")) {
+      String[] parts = seat.split(" ", -1);
+      PersonId member = new PersonId(parts[0] + "-member");
+      done(
+          casework
+              .people()
+              .execute(MK, new PersonCommand.NamePerson(member, "Member for " + parts[0]), NOW));
+      done(
+          casework
+              .people()
+              .execute(
+                  MK,
+                  new AppointmentCommand.Appoint(
+                      member,
+                      parts[1],
+                      new HoldsSeat(body, parts[0]),
+                      TODAY,
+                      Optional.empty(),
+                      Map.of()),
+                  NOW));
+      atMeeting(
+          meeting,
+          new AttendanceCommand.Arrive(
+              member, AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty()));
+    }
+    atMeeting(meeting, new AttendanceCommand.TakeChair(new PersonId("public-health-member")));
+    atMeeting(
+        meeting,
+        new AgendaCommand.DecideItem(
+            item,
+            "none-found",
+            Map.of(
+                "death-category",
+                new Value.Choice("infection"),
+                "bereavement-support",
+                new Value.Choice("key-worker")),
+            List.of(),
+            Optional.empty()));
+  }
+
+  private static MeetingView atMeeting(String meeting, MeetingCommand command) {
+    return done(casework.meetings().execute(MK, "child-death", meeting, command, NOW));
+  }
+
+  private static Outcome<CaseView> open(TenantUser unit, String type, LocalDate day) {
+    Map<String, Value> answers =
+        new HashMap<>(
+            Map.of(
+                "title",
+                new Value.Text("The report"),
+                PeriodReportTemplate.PERIOD_DATE,
+                new Value.Moment(new OnDate(day))));
+    if (!type.contains("highlight")) {
+      answers.put("report-due", new Value.Moment(new OnDate(TODAY.plusMonths(1))));
+    }
+    return casework.matters().open(unit, type, answers, NOW);
+  }
+
+  private static ReportKey start(TenantUser unit, String type, String period) {
+    String reference = done(open(unit, type, YearMonth.parse(period).atDay(1))).reference();
+    return reports.keyOf(unit, reference).orElseThrow();
+  }
+
+  private static Outcome<PeriodReportView> request(
+      ReportKey key, TenantUser author, LocalDate due) {
+    return reports.execute(
+        MK, key, new PeriodReportCommand.RequestSection("education", author.person(), due), NOW);
+  }
+
+  private static Outcome<PeriodReportView> write(
+      TenantUser user, ReportKey key, String section, String text, long revision) {
+    return reports.execute(
+        user, key, new PeriodReportCommand.WriteSection(section, text, revision), NOW);
+  }
+
+  private static void writeAll(TenantUser user, ReportKey key) {
+    view(user, key).sections().stream()
+        .filter(PeriodReportView.Section::isMissing)
+        .forEach(section -> done(write(user, key, section.id(), "Work went on.", 0)));
+  }
+
+  private static PeriodReportView view(TenantUser user, ReportKey key) {
+    return reports.view(user, key).orElseThrow();
+  }
+
+  private static List<String> rows(PeriodReportView report, String table) {
+    return report.table(table).orElseThrow().rows().stream()
+        .map(cells -> String.join(" ", cells))
+        .toList();
+  }
+
+  private static String page(PeriodReportView report) {
+    return fixture.render(
+        report.caller(), "periodreports/report.vm", PeriodReportPage.of(report, List.of()));
+  }
+}

@@ -1,0 +1,53 @@
+package org.candour.application.cases;
+
+import java.util.List;
+import org.candour.application.command.Outcome;
+import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
+import org.candour.application.request.RollbackException;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.matters.MatterRepository;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.reports.PeriodReportStatus;
+
+/** Refuses a second report of one type for the same period, which the engine cannot see. */
+final class DuplicateReportCheck implements CaseListener {
+
+  @Override
+  public void onAppend(CommandContext context, CaseUpdate update) {
+    if (update.appended().stream()
+        .map(JournalEntry::what)
+        .anyMatch(event -> event instanceof ReviewEvent || event instanceof CorrectionEvent)) {
+      PeriodReportStatus.of(update.after(), update.journal())
+          .ifPresent(report -> check(context, update.caseId(), report));
+    }
+  }
+
+  private static void check(CommandContext context, String caseId, PeriodReportStatus report) {
+    MatterRepository matters = context.tx().repository(MatterRepository.class);
+    for (CaseRow row : matters.ofType(context.partnership(), report.matter().type().id())) {
+      if (row.id().equals(caseId)) {
+        continue;
+      }
+      PartnershipData.Loaded other = context.data().caseFile(row, context.now());
+      if (PeriodReportStatus.of(other.assessment(), other.journal().entries())
+          .filter(existing -> existing.period().equals(report.period()))
+          .isPresent()) {
+        Reason reason =
+            Reason.input(
+                    PeriodReportTemplate.PERIOD_DATE,
+                    "There is already a report for "
+                        + report.period().label()
+                        + ": "
+                        + row.reference()
+                        + ".")
+                .withRemedy("Continue that report, or enter a date in another period.");
+        throw new RollbackException(new Outcome.Refused<>(List.of(reason)));
+      }
+    }
+  }
+}

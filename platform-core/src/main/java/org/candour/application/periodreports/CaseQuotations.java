@@ -1,0 +1,181 @@
+package org.candour.application.periodreports;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.figures.Viewpoint;
+import org.candour.application.matters.MatterView;
+import org.candour.application.publication.PersonalDetailsFilter;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.ReadKind;
+import org.candour.application.store.history.HistoryRepository;
+import org.candour.application.store.history.PastItem;
+import org.candour.application.store.history.PastReview;
+import org.candour.domain.criteria.Value;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.publication.ReleaseStatus;
+import org.candour.engine.summary.ReviewSummary;
+
+/**
+ * Reads the text that a report quotes from live and imported reviews, as the caller may see it.
+ * Each case that is read goes in its access log.
+ */
+final class CaseQuotations {
+
+  static final String CLOSED = "Not shown, because you cannot open this review.";
+  static final String PERSONAL = "[Not quoted, because it may identify a person.]";
+
+  private record Source(CaseView view, PersonalDetailsFilter details) {}
+
+  private final RequestContext request;
+  private final Viewpoint viewpoint;
+  private final Map<String, Optional<Source>> cases = new HashMap<>();
+  private final Map<String, Optional<PastReview>> imported = new HashMap<>();
+  private final Map<String, String> labels = new HashMap<>();
+  private final Map<String, Integer> numbers = new HashMap<>();
+
+  CaseQuotations(RequestContext request, Viewpoint viewpoint) {
+    this.request = request;
+    this.viewpoint = viewpoint;
+  }
+
+  /** Returns the caller's view of a live case or matter that they read in full. */
+  Optional<CaseView> view(ReviewSummary row) {
+    return source(row).map(Source::view);
+  }
+
+  private Optional<Source> source(ReviewSummary row) {
+    if (row.imported() || !viewpoint.mayOpen(row)) {
+      return Optional.empty();
+    }
+    return cases.computeIfAbsent(
+        row.subject(),
+        id ->
+            request
+                .open(row.reference())
+                .map(
+                    opened -> {
+                      request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, id);
+                      return new Source(
+                          CaseService.currentView(request, opened),
+                          new PersonalDetailsFilter(request, opened));
+                    }));
+  }
+
+  private Optional<PastReview> past(ReviewSummary row) {
+    return row.imported() && viewpoint.mayOpen(row)
+        ? imported.computeIfAbsent(
+            row.subject(),
+            id -> request.tx().repository(HistoryRepository.class).find(request.partnership(), id))
+        : Optional.empty();
+  }
+
+  /** Returns what the report calls a review: its published title, or else a number of its own. */
+  String label(ReviewSummary row) {
+    if (row.kind() == ReviewSummary.Kind.MATTER) {
+      return view(row).flatMap(MatterView::of).map(MatterView::title).orElse(row.typeName());
+    }
+    String key = row.subject() + "/" + row.review();
+    int number = numbers.computeIfAbsent(key, next -> labels.size() + 1);
+    return labels.computeIfAbsent(key, next -> publishedTitle(row).orElse("Review " + number));
+  }
+
+  private Optional<String> publishedTitle(ReviewSummary row) {
+    if (row.published().isEmpty()) {
+      return Optional.empty();
+    }
+    return view(row).stream()
+        .flatMap(view -> ReleaseStatus.all(view.history()).stream())
+        .filter(release -> release.key().review().equals(row.review()))
+        .flatMap(release -> release.live().stream())
+        .map(edition -> edition.content().title())
+        .findFirst()
+        .or(() -> past(row).map(PastReview::title))
+        .filter(title -> !title.isBlank());
+  }
+
+  /** Returns a review's findings or, if it has none, its recommendations. */
+  List<String> findings(ReviewSummary row) {
+    Stream<String> live =
+        view(row).stream()
+            .flatMap(view -> new LearningJournal(view.history()).findings().stream())
+            .filter(finding -> finding.review().equals(row.review()))
+            .map(ReviewFinding::text);
+    Stream<String> earlier =
+        past(row).stream()
+            .flatMap(review -> review.items(PastItem.Kind.FINDING).stream())
+            .map(PastItem::text);
+    List<String> findings =
+        Stream.concat(live, earlier)
+            .filter(text -> !text.isEmpty())
+            .map(text -> checked(row, text))
+            .toList();
+    return findings.isEmpty()
+        ? row.recommendations().stream()
+            .map(made -> "Recommendation: " + recommendation(row, made.id()))
+            .toList()
+        : findings;
+  }
+
+  String recommendation(ReviewSummary row, String id) {
+    return quote(
+        row,
+        plan(row)
+            .flatMap(plan -> plan.recommendation(id))
+            .map(made -> made.text().words())
+            .or(() -> item(row, id)));
+  }
+
+  /** Returns the partnership's response to a recommendation, with its reason. */
+  String response(ReviewSummary row, String id) {
+    return quote(
+        row,
+        plan(row)
+            .flatMap(plan -> plan.recommendation(id))
+            .flatMap(
+                made ->
+                    made.answer()
+                        .map(
+                            answer ->
+                                answer.response().label()
+                                    + ". "
+                                    + made.reason().map(Value::words).orElse(""))));
+  }
+
+  String action(ReviewSummary row, String id) {
+    return quote(
+        row,
+        plan(row)
+            .flatMap(plan -> plan.action(id))
+            .map(action -> action.what().words())
+            .or(() -> item(row, id)));
+  }
+
+  private Optional<ActionPlan> plan(ReviewSummary row) {
+    return view(row).map(view -> view.assessment().plan());
+  }
+
+  private Optional<String> item(ReviewSummary row, String id) {
+    return past(row).stream()
+        .flatMap(review -> review.items().stream())
+        .filter(item -> item.id().equals(id))
+        .map(PastItem::text)
+        .findFirst();
+  }
+
+  private String quote(ReviewSummary row, Optional<String> text) {
+    return text.map(found -> checked(row, found)).orElse("Not recorded");
+  }
+
+  private String checked(ReviewSummary row, String text) {
+    return source(row).filter(source -> source.details().matches(text)).isPresent()
+        ? PERSONAL
+        : text.strip();
+  }
+}

@@ -1,0 +1,114 @@
+package org.candour.domain.pathway;
+
+import java.time.LocalDate;
+import java.time.Month;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.time.ReportPeriod;
+
+/**
+ * The report on a year or quarter that a type of matter produces, such as an annual report.
+ *
+ * @param months the length of its period
+ * @param document the id of the document that the drafted report becomes
+ */
+public record PeriodReportTemplate(
+    int months, Month yearBegins, String document, List<Section> sections) {
+
+  /** The id of the opening question that selects the period. */
+  public static final String PERIOD_DATE = "period-date";
+
+  public PeriodReportTemplate {
+    sections = List.copyOf(sections);
+  }
+
+  /**
+   * One heading.
+   *
+   * @param counts the ids of the types of review or matter that its figures cover; empty for all
+   * @param questions the coded questions whose answers it counts
+   * @param registers the types of matter that it lists
+   * @param author the post that is usually asked to write it
+   * @param optional whether the report can be sent for approval without text in it
+   */
+  public record Section(
+      String id,
+      String name,
+      Optional<String> hint,
+      List<Listing> shows,
+      List<String> counts,
+      List<String> questions,
+      List<String> registers,
+      Optional<Owner> author,
+      boolean optional) {
+
+    public Section {
+      shows = List.copyOf(shows);
+      counts = List.copyOf(counts);
+      questions = List.copyOf(questions);
+      registers = List.copyOf(registers);
+    }
+  }
+
+  /** A table that is worked out from the partnership's records. */
+  public enum Listing {
+    REFERRALS("referrals", true),
+    DECISIONS("decisions", true),
+    TIMELINESS("timeliness", true),
+    THEMES("themes", true),
+    ACTIONS("actions", true),
+    IMPACT("impact", true),
+    COSTS("costs", true),
+    CONCLUDED_REVIEWS("concluded reviews", false),
+    OPEN_REVIEWS("open reviews", false),
+    ACTION_TAKEN("action taken", false),
+    DECLINED("recommendations not acted on", false),
+    OVERDUE_ACTIONS("overdue actions", false),
+    EARLIER_ACTIONS("earlier actions", false),
+    ATTENDANCE("attendance", false),
+    TRAINING("training", false),
+    AUDITS("audits", false);
+
+    private final String keyword;
+    private final boolean statistic;
+
+    Listing(String keyword, boolean statistic) {
+      this.keyword = keyword;
+      this.statistic = statistic;
+    }
+
+    /** Returns its name in a framework. */
+    public String keyword() {
+      return keyword;
+    }
+
+    /** Whether it is a statistic about cases, to which the small-number rule applies. */
+    public boolean isStatistic() {
+      return statistic;
+    }
+  }
+
+  public static Optional<PeriodReportTemplate> of(ReviewType type) {
+    return type.matter().flatMap(MatterType::periodReport);
+  }
+
+  public Optional<Section> section(String id) {
+    return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  public ReportPeriod periodContaining(LocalDate day) {
+    return ReportPeriod.containing(day, yearBegins, months);
+  }
+
+  /** Returns the step that sends the report for approval, by attaching its document. */
+  public Optional<Step> draftingStep(ReviewType type) {
+    return ReviewDocument.find(type, document).map(ReviewDocument::step);
+  }
+
+  /** Returns who may write any section, besides the business unit. */
+  public Stream<Owner> editors(ReviewType type) {
+    return Stream.concat(
+        type.referral().by().stream(), draftingStep(type).map(Step::owner).stream());
+  }
+}

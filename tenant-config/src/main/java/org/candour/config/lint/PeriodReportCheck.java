@@ -1,0 +1,114 @@
+package org.candour.config.lint;
+
+import java.time.Month;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+
+/**
+ * Finds a report on a period that names the wrong kind of document, question or register, or whose
+ * statistics could be subtracted from another section's.
+ */
+final class PeriodReportCheck implements SemanticChecks.Check {
+
+  /** The cases and the year that one statistic covers. */
+  private record Coverage(String report, Set<String> types, Month yearBegins) {}
+
+  @Override
+  public Stream<SemanticChecks.Violation> of(Framework framework) {
+    List<SemanticChecks.Violation> found = new ArrayList<>();
+    Map<String, List<Coverage>> statistics = new HashMap<>();
+    for (ReviewType type : framework.matterTypes()) {
+      PeriodReportTemplate report = PeriodReportTemplate.of(type).orElse(null);
+      if (report == null) {
+        continue;
+      }
+      String path = "reviews." + type.id() + ".period report";
+      if (report.draftingStep(type).filter(step -> step instanceof Step.Obligation).isEmpty()) {
+        found.add(
+            unknown(
+                path + ".document",
+                "document in a task of “" + type.name() + "” called",
+                report.document()));
+      }
+      for (PeriodReportTemplate.Section section : report.sections()) {
+        String at = path + ".sections." + section.id();
+        Set<String> types =
+            section.counts().isEmpty()
+                ? framework.reviews().keySet()
+                : Set.copyOf(section.counts());
+        section.questions().stream()
+            .filter(id -> !isCoded(framework, types, id))
+            .forEach(
+                id ->
+                    found.add(
+                        unknown(
+                            at + ".counts answers to",
+                            "question with a list of answers called",
+                            id)));
+        section.registers().stream()
+            .filter(id -> framework.pathway(id).filter(other -> !other.isMatter()).isPresent())
+            .forEach(
+                id ->
+                    found.add(
+                        unknown(at + ".registers", "type of partnership business called", id)));
+        Coverage coverage = new Coverage(type.name(), types, report.yearBegins());
+        Stream.concat(
+                section.shows().stream()
+                    .filter(PeriodReportTemplate.Listing::isStatistic)
+                    .map(PeriodReportTemplate.Listing::keyword),
+                section.questions().stream())
+            .forEach(
+                statistic -> {
+                  List<Coverage> others =
+                      statistics.computeIfAbsent(statistic, key -> new ArrayList<>());
+                  others.stream()
+                      .filter(other -> overlaps(other, coverage))
+                      .findFirst()
+                      .ifPresent(other -> found.add(subtractable(at, statistic, other)));
+                  others.add(coverage);
+                });
+      }
+    }
+    return found.stream();
+  }
+
+  private static boolean isCoded(Framework framework, Set<String> types, String question) {
+    return types.stream()
+        .flatMap(id -> framework.pathway(id).stream())
+        .flatMap(ReviewType::questions)
+        .anyMatch(field -> field.id().equals(question) && field.kind() == FieldKind.CHOICE);
+  }
+
+  private static boolean overlaps(Coverage one, Coverage other) {
+    return !Collections.disjoint(one.types(), other.types())
+        && (!one.types().equals(other.types()) || one.yearBegins() != other.yearBegins());
+  }
+
+  private static SemanticChecks.Violation subtractable(
+      String path, String statistic, Coverage other) {
+    return new SemanticChecks.Violation(
+        List.of(path),
+        FrameworkError.Kind.NOT_TOGETHER,
+        List.of(
+            statistic,
+            "the same figure for some of the same cases in “"
+                + other.report()
+                + "”, because the difference could reveal one person"));
+  }
+
+  private static SemanticChecks.Violation unknown(String path, String what, String id) {
+    return new SemanticChecks.Violation(
+        List.of(path), FrameworkError.Kind.DANGLING, List.of(what, id));
+  }
+}

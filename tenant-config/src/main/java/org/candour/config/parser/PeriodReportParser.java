@@ -1,0 +1,66 @@
+package org.candour.config.parser;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.config.yaml.YamlNode;
+import org.candour.config.yaml.YamlSection;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.time.ReportPeriod;
+
+/** Parses the report on a year or quarter that a type of matter produces. */
+record PeriodReportParser(FrameworkParseContext context) {
+
+  private static final KeywordSet<Integer> LENGTHS =
+      new KeywordSet<>(ReportPeriod.YEAR)
+          .and("year", ReportPeriod.YEAR)
+          .and("quarter", ReportPeriod.QUARTER);
+  private static final KeywordSet<PeriodReportTemplate.Listing> LISTINGS = listings();
+
+  private static KeywordSet<PeriodReportTemplate.Listing> listings() {
+    KeywordSet<PeriodReportTemplate.Listing> keywords =
+        new KeywordSet<>(PeriodReportTemplate.Listing.REFERRALS);
+    for (PeriodReportTemplate.Listing listing : PeriodReportTemplate.Listing.values()) {
+      keywords = keywords.and(listing.keyword(), listing);
+    }
+    return keywords;
+  }
+
+  PeriodReportTemplate report(YamlSection section) {
+    section.required("sections");
+    List<String> counts = types(section, "counts");
+    return new PeriodReportTemplate(
+        LENGTHS.of(section.required("for each").flatMap(section::text), context.frameworkErrors()),
+        KeywordSet.MONTHS.of(
+            section.required("year begins").flatMap(section::text), context.frameworkErrors()),
+        section.text("document"),
+        List.copyOf(section.subsections("sections", heading -> section(heading, counts)).values()));
+  }
+
+  private PeriodReportTemplate.Section section(YamlSection section, List<String> reportCounts) {
+    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    List<PeriodReportTemplate.Listing> shows =
+        section.texts("shows").stream()
+            .map(text -> LISTINGS.of(Optional.of(text), context.frameworkErrors()))
+            .toList();
+    List<String> counts = types(section, "counts");
+    List<String> questions =
+        section.texts("counts answers to").stream().map(YamlNode.Text::text).toList();
+    List<String> registers = types(section, "registers");
+    return new PeriodReportTemplate.Section(
+        section.id(),
+        section.text("name"),
+        section.optionalText("hint").map(YamlNode.Text::text),
+        shows,
+        counts.isEmpty() ? reportCounts : counts,
+        questions,
+        registers,
+        section.optionalText("written by").map(new OwnerParser(context)::owner),
+        section.flag("optional", false));
+  }
+
+  private List<String> types(YamlSection section, String key) {
+    return section.texts(key).stream()
+        .map(id -> context.names().check(SymbolKind.REVIEW, id))
+        .toList();
+  }
+}

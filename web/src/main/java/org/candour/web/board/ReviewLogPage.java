@@ -1,0 +1,39 @@
+package org.candour.web.board;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.application.board.ReviewLog;
+import org.candour.domain.rule.Sentence;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+
+/** View model of the review log. */
+public record ReviewLogPage(
+    String year, String download, List<String> columns, List<Line> lines, String coverage) {
+
+  /** One review. */
+  public record Line(Link review, List<String> cells) {}
+
+  public static ReviewLogPage of(ReviewLog log) {
+    String base = Urls.of("p", log.caller().who().partnership().value());
+    return new ReviewLogPage(
+        log.year().label(),
+        base + "/overview/download/reviews?year=" + log.year().id(),
+        ReviewLog.COLUMNS,
+        log.entries().stream()
+            .map(
+                entry ->
+                    new Line(
+                        Link.to(entry.review().reference(), base + "/" + entry.review().path()),
+                        entry.cells().stream()
+                            .skip(1)
+                            .map(
+                                cell ->
+                                    cell instanceof LocalDate day
+                                        ? Sentence.day(day)
+                                        : cell.toString())
+                            .toList()))
+            .toList(),
+        log.coverage());
+  }
+}

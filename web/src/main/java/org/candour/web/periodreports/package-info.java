@@ -1,0 +1,5 @@
+/** Pages for annual and highlight reports. */
+@NullMarked
+package org.candour.web.periodreports;
+
+import org.jspecify.annotations.NullMarked;
