@@ -401,6 +401,28 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/frameworks/{version}/pathways:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - name: version
+        in: path
+        required: true
+        description: The number of a published version.
+        schema: { type: string, example: "1" }
+    get:
+      operationId: getPathways
+      tags: [partnerships]
+      summary: List each review type's steps, with the due dates of a case referred today
+      responses:
+        "200":
+          description: The pathways. To change one, write the draft's text.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Pathways" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/frameworks/{version}/cases:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -6798,6 +6820,32 @@ components:
         person: { type: string, maxLength: 120, description: The name of the first administrator. }
         agency: { type: string, description: "The administrator's agency, as an id in the template." }
         post: { type: string, description: "The administrator's post, as an id in the template." }
+    Pathways:
+      type: object
+      required: [pathways]
+      additionalProperties: false
+      properties:
+        pathways: { type: array, items: { $ref: "#/components/schemas/PathwayOutline" } }
+    PathwayOutline:
+      type: object
+      required: [type, name, steps]
+      additionalProperties: false
+      properties:
+        type: { type: string, description: The id of the review type; empty for the duties of every case. }
+        name: { type: string }
+        steps: { type: array, items: { $ref: "#/components/schemas/PathwayStepOutline" } }
+    PathwayStepOutline:
+      type: object
+      required: [step, name, who, deadline, after]
+      additionalProperties: false
+      properties:
+        step: { type: string }
+        name: { type: string }
+        who: { type: string }
+        deadline: { type: string, description: The time limits in words. }
+        after: { type: array, items: { type: string }, description: "The steps that it waits for, each as `step` or `step=outcome`." }
+        sampleDue: { type: string, format: date, description: Assumes that earlier steps are completed on their due dates. }
+        unreachable: { type: string, description: Why some or all cases never reach it. }
     PolicyMatches:
       type: object
       required: [matches]

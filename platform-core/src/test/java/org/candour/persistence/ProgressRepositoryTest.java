@@ -98,6 +98,8 @@ class ProgressRepositoryTest {
     questions.put("ProgressRepository.tasksOf", List.of(List.of(id)));
     questions.put("ProgressRepository.undatedTasks", List.of(OWNER, true, 5));
     questions.put("ProgressRepository.approvals", List.of(OWNER, 5));
+    questions.put(
+        "ProgressRepository.tasksAtStep", List.of(OWNER, REVIEW.type(), TASKS.get(0).step(), 5));
     questions.put("ProgressRepository.countOverdueReturns", List.of(OWNER, NOW, 5L));
     questions.put(
         "ProgressRepository.matching", List.of(OWNER, CaseFilter.all(), ReviewFilter.NONE, 0L, 5));

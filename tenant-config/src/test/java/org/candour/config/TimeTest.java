@@ -125,7 +125,7 @@ class TimeTest {
           List.of("3 weeks", "5 working days before", "0 days"),
           earliest.of().stream().map(w -> w.limit().words()).toList());
       assertEquals(
-          "the next meeting of the Case Panel set for after: the referral was received",
+          "the first meeting of the Case Panel after the referral was received",
           earliest.of().get(1).anchor().name());
     }
 

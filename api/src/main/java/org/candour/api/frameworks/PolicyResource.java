@@ -10,6 +10,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.calendar.ClosureView;
+import org.candour.application.request.Caller;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyMarkdownRenderer;
 import org.candour.config.prose.PolicySearch;
@@ -24,6 +28,7 @@ public class PolicyResource {
 
   @Inject ApiCallerResolver callers;
   @Inject PublishedFrameworkLoader published;
+  @Inject Casework casework;
 
   /** Returns each statement with its rule, as JSON. */
   @GET
@@ -55,6 +60,20 @@ public class PolicyResource {
       @PathParam("version") String version,
       @QueryParam("q") @DefaultValue("") String query) {
     return PolicySearchResponse.of(new PolicySearch(plain(partnership, version), query).results());
+  }
+
+  /** Returns each review type's steps as its diagram shows them, with sample due dates. */
+  @GET
+  @Path("{version}/pathways")
+  @RateLimited(RateLimit.POLICY)
+  @Produces(MediaType.APPLICATION_JSON)
+  public PathwaysResponse pathways(
+      @PathParam("partnership") String partnership, @PathParam("version") String version) {
+    Caller caller = callers.caller(partnership);
+    ClosureView calendar =
+        casework.closures().view(caller.who()).orElseThrow(ProblemException::notFound);
+    return PathwaysResponse.of(
+        published.load(caller, version), calendar.today(), calendar.calendar());
   }
 
   private PlainPolicy plain(String partnership, String version) {

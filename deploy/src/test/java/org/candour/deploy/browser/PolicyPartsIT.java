@@ -87,7 +87,7 @@ class PolicyPartsIT extends BrowserTest {
   void adds_a_question_to_a_step() {
     Page page = page();
     BrowserUser v = writes(page, "stockport", "Fiona Grant");
-    page.locator("a:has-text('Case referred to the panel')").click();
+    page.locator("a.app-rows__name:has-text('Case referred to the panel')").click();
     page.locator("section:has(h2:has-text('level of review')) a:has-text('Add a question')")
         .click();
     v.press("Save");
@@ -112,11 +112,12 @@ class PolicyPartsIT extends BrowserTest {
     page.locator("input[name='like']").first().check(FORCED);
     v.answer("name", "Learning circle");
     v.press("Add");
-    v.assertShows("Review: Learning circle");
-    page.locator("a:has-text('Remove')").last().click();
+    v.assertShows("If a case started today");
+    page.locator(".app-step h3 a").last().click();
+    page.locator("main a:text-is('Remove')").click();
     v.press("Remove");
     v.assertShows("Your change has been saved");
-    v.assertShows("This has been removed.");
+    v.assertShows("If a case started today");
   }
 
   @Test

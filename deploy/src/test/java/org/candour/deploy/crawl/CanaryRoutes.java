@@ -175,7 +175,8 @@ final class CanaryRoutes {
       case "contents" -> List.of("reviews", "actions");
       case "guide" -> List.of("index");
       case "chapter" -> List.of("bodies");
-      case "spot" -> List.of("changes");
+      case "spot" -> List.of(path.contains("/build/") ? "bodies" : "changes");
+      case "table" -> List.of("deadlines");
       case "duty" -> List.of("yearly-report");
       case "problem" -> List.of("refused");
       case "opened" -> subject.ids("partnership");

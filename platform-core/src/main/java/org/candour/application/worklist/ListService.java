@@ -64,6 +64,17 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
         .orElse(List.of());
   }
 
+  /** Returns the open tasks for one step of a review type, in the cases that the user can see. */
+  public List<ListRows.OpenTask> tasksAtStep(TenantUser user, String reviewType, String step) {
+    return queries
+        .read(
+            user,
+            request ->
+                new OpenTaskQuery(request, new WorkListQueries(request).to())
+                    .atStep(reviewType, step, ListRows.COUNT_CAP))
+        .orElse(List.of());
+  }
+
   /** What these owe now in any case, by the codes of owners; the soonest first. */
   public List<ListRows.WorkRow> owedBy(TenantUser user, Set<String> owners) {
     return queries

@@ -20,6 +20,11 @@ public record OpenTaskQuery(RequestContext request, AccessScope to) {
     return rows(repository().approvals(request.partnership(), to, most));
   }
 
+  /** Returns the open tasks for one step of a review type. */
+  public List<ListRows.OpenTask> atStep(String reviewType, String step, int most) {
+    return rows(repository().tasksAtStep(request.partnership(), to, reviewType, step, most));
+  }
+
   private ProgressRepository repository() {
     return request.tx().repository(ProgressRepository.class);
   }

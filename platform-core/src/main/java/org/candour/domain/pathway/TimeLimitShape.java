@@ -46,7 +46,9 @@ public sealed interface TimeLimitShape {
     }
 
     private String limitText() {
-      return anchor instanceof DeadlineAnchor.AnsweredDate && limit.equals(new Days(0))
+      return (anchor instanceof DeadlineAnchor.AnsweredDate
+                  || anchor instanceof DeadlineAnchor.NextMeeting)
+              && limit.equals(new Days(0))
           ? anchor.name()
           : limit.since(anchor.name());
     }

@@ -285,6 +285,20 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   @Override
+  public List<OpenTaskItem> tasksAtStep(
+      PartnershipId partnership, AccessScope scope, String reviewType, String step, int most) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value(), step, reviewType));
+    String rows =
+        "select r.* from open_task r left join review_progress p"
+            + " on p.partnership = r.partnership and p.subject = r.subject and p.review = r.review"
+            + " where r.partnership = ? and r.step = ? and coalesce(p.review_type, '') = ?"
+            + new CaseAccessSql(partnership, scope).and("r.subject", values)
+            + " order by r.subject limit ?";
+    values.add(most);
+    return tasks(rows, "r.subject, r.review, r.step", most, values);
+  }
+
+  @Override
   public List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int most) {
     return ownTasks(
         partnership,

@@ -105,7 +105,9 @@ public final class YamlEdits {
   }
 
   private static void compare(String path, Object was, Object is, List<YamlEdit> all) {
-    if (was instanceof Map<?, ?> before && is instanceof Map<?, ?> now) {
+    if (path.endsWith(".asks") && isReordered(was, is)) {
+      all.add(new YamlEdit.Put(path, is)); // The order of questions is part of the policy.
+    } else if (was instanceof Map<?, ?> before && is instanceof Map<?, ?> now) {
       now.forEach((key, value) -> key(path, (String) key, before, value, all));
       before.keySet().stream()
           .filter(key -> !now.containsKey(key))
@@ -161,5 +163,43 @@ public final class YamlEdits {
 
   static String below(String path, String key) {
     return path.isEmpty() ? key : path + "." + key;
+  }
+
+  private static boolean isReordered(Object was, Object is) {
+    return was instanceof Map<?, ?> before
+        && is instanceof Map<?, ?> now
+        && !before.keySet().stream()
+            .filter(now::containsKey)
+            .toList()
+            .equals(now.keySet().stream().filter(before::containsKey).toList());
+  }
+
+  /**
+   * Moves an entry of a block mapping above one of its siblings. Returns the text unchanged if they
+   * are written in flow style.
+   */
+  public static String moveAbove(String yaml, String path, String sibling) {
+    YamlLayout layout = YamlLayout.of(yaml).orElseThrow();
+    YamlSpan moved = layout.at(path);
+    YamlSpan below = layout.at(sibling);
+    if (!beginsALine(yaml, moved)
+        || !beginsALine(yaml, below)
+        || moved.start() < below.start()
+        || layout.parent(moved).filter(YamlSpan::flow).isPresent()) {
+      return yaml;
+    }
+    int from = yaml.lastIndexOf('\n', moved.start()) + 1;
+    int to = yaml.indexOf('\n', moved.to()) + 1;
+    int at = yaml.lastIndexOf('\n', below.start()) + 1;
+    while (at > 1
+        && yaml.substring(yaml.lastIndexOf('\n', at - 2) + 1, at).strip().startsWith("#")) {
+      at = yaml.lastIndexOf('\n', at - 2) + 1; // Comments stay with the sibling.
+    }
+    return to == 0
+        ? yaml
+        : yaml.substring(0, at)
+            + yaml.substring(from, to)
+            + yaml.substring(at, from)
+            + yaml.substring(to);
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
@@ -98,6 +99,18 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
 
   /** Summarises a complex condition. */
   private static String summarise(EditablePolicy policy, Object test) {
+    if (test instanceof Map<?, ?> nested && !nested.containsKey("words")) {
+      for (String way : OPERATORS) {
+        if (nested.get(way) instanceof List<?> tests) {
+          return ReferenceOptions.capitalise(way)
+              + " these: ("
+              + tests.stream()
+                  .map(item -> line(policy, "", item).label())
+                  .collect(Collectors.joining("; "))
+              + ")";
+        }
+      }
+    }
     if (test instanceof Map<?, ?> map) {
       return map.get("words") instanceof String words
           ? words

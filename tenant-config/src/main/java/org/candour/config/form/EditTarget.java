@@ -3,6 +3,7 @@ package org.candour.config.form;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.config.error.FrameworkError;
 import org.candour.config.form.FormField.Kind;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
@@ -207,5 +208,18 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
   /** Returns whether there is a form, so that the user need not edit YAML. */
   public boolean hasForm() {
     return look != EditorKind.TEXT_ONLY;
+  }
+
+  /** Returns the path whose form fixes an error. A missing part has a form of its own. */
+  public static String pathToFix(FrameworkError error) {
+    String at = error.place().path();
+    String key =
+        switch (error.kind()) {
+          case QUORUM_NOT_SAID -> "quorum";
+          case MISSING, NO_PARTS -> error.arguments().get(0);
+          default -> "";
+        };
+    String missing = EditablePolicy.childPath(at, key);
+    return !key.isEmpty() && partAt(missing).isPresent() ? missing : at;
   }
 }

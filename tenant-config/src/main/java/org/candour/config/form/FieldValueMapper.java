@@ -27,7 +27,10 @@ final class FieldValueMapper {
       case LABELS -> ((Map<?, ?>) value).entrySet().stream().map(ReferenceOptions::name).toList();
       case STEPS -> steps(value).toList();
       case LINES, NAMES, WORDS -> texts(value).toList();
-      default -> value instanceof String text ? List.of(text) : List.of(AS_IT_IS);
+      default ->
+          value instanceof Map<?, ?> map && map.get("answer") instanceof String question
+              ? List.of(DueDateVariants.ANSWER + question)
+              : List.of(value instanceof String text ? text : AS_IT_IS);
     };
   }
 
@@ -105,6 +108,10 @@ final class FieldValueMapper {
               submitted.size() == 1 && !(before.orElse("") instanceof List<?>)
                   ? submitted.get(0)
                   : submitted;
+          case NAME ->
+              field.key().equals("by") && submitted.get(0).startsWith(DueDateVariants.ANSWER)
+                  ? Map.of("answer", submitted.get(0).substring(DueDateVariants.ANSWER.length()))
+                  : submitted.get(0);
           default -> submitted.get(0);
         });
   }

@@ -60,7 +60,9 @@ record FormFieldFactory(List<FormField> all, boolean ruled, boolean needsRule) {
       Map<String, FormField> blanks = new LinkedHashMap<>();
       read(navigator.definition(part), "", blanks);
       return new FormFieldFactory(
-          List.copyOf(blanks.values()), seen.contains(RULE), needed.contains("rule"));
+          blanks.values().stream().map(DueDateVariants::expand).toList(),
+          seen.contains(RULE),
+          needed.contains("rule"));
     }
 
     private void read(Map<?, ?> schema, String prefix, Map<String, FormField> into) {

@@ -86,7 +86,7 @@ record KeySchema(Kind kind, Optional<String> part, List<String> plain, List<Stri
       if (part.isPresent() && refs.contains("text")) {
         plain.add(ANY);
       }
-      return new KeySchema(kind(part, chooses), part, plain, List.copyOf(words));
+      return new KeySchema(kind(part, chooses), part, plain, words.stream().distinct().toList());
     }
 
     private static boolean isPart(String name) {

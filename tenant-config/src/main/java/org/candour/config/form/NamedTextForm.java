@@ -45,8 +45,9 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
     List<PolicyFieldError> wrong = new ArrayList<>();
     if (submission.text(WORD).isEmpty()) {
       wrong.add(new PolicyFieldError(WORD, "Enter some text"));
-    } else if (SectionFormValidator.isInvalidName(submission.text(WORD))) {
-      wrong.add(new PolicyFieldError(WORD, SectionFormValidator.NO_NAME));
+    } else if (!List.of(submission.text(WORD)).equals(currentValues().get(WORD))) {
+      problem(submission.text(WORD))
+          .ifPresent(message -> wrong.add(new PolicyFieldError(WORD, message)));
     }
     if (asksForKey() && submission.text(KEY).isEmpty()) {
       wrong.add(new PolicyFieldError(KEY, "Enter what it means"));
@@ -78,5 +79,20 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
         text.layout().has(at)
             ? new YamlEdit.Add(at, Optional.of(key), word)
             : new YamlEdit.Add("", Optional.of(at), Map.of(key, word)));
+  }
+
+  private Optional<String> problem(String word) {
+    String collection = adding ? at : EditablePolicy.parentPath(at);
+    if (Set.of("tags", "outside").contains(collection)) {
+      return NameValidator.problem(
+          word,
+          text.keys(collection).entrySet().stream()
+              .filter(entry -> !at.equals(collection + "." + entry.getKey()))
+              .map(ReferenceOptions::name)
+              .toList());
+    }
+    return SectionFormValidator.isInvalidName(word)
+        ? Optional.of(SectionFormValidator.NO_NAME)
+        : NameValidator.sentenceProblem(word);
   }
 }

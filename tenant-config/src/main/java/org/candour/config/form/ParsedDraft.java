@@ -51,6 +51,18 @@ public record ParsedDraft(
     return written.parts();
   }
 
+  /** Returns the framework or, while there are errors, as much of it as can be read. */
+  public Optional<Framework> lenientFramework() {
+    return framework.or(
+        () ->
+            text()
+                .flatMap(
+                    policy ->
+                        BoundedYamlParser.parse(
+                            policy.yaml().getBytes(StandardCharsets.UTF_8), new ErrorCollector()))
+                .map(tree -> new FrameworkReader().readUnvalidated(tree).framework()));
+  }
+
   /** Renders a text as sentences, for callers that need nothing else. */
   public static Optional<PlainPolicy> policy(String yaml, UploadContext upload) {
     byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
@@ -69,7 +81,7 @@ public record ParsedDraft(
   }
 
   /** A badly malformed framework cannot be rendered, so only its errors are shown. */
-  private static Optional<PlainPolicy> toPlainPolicy(Framework framework) {
+  static Optional<PlainPolicy> toPlainPolicy(Framework framework) {
     try {
       return Optional.of(PlainPolicy.of(framework));
     } catch (RuntimeException unrenderable) {

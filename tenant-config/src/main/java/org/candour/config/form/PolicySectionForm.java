@@ -10,6 +10,7 @@ import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.FormField.Branch;
 import org.candour.config.form.FormField.Kind;
+import org.candour.domain.criteria.CaseSubject;
 
 /**
  * The form for one section of a policy: its rule and the fields that the schema defines for it.
@@ -28,6 +29,9 @@ public record PolicySectionForm(
     List<FormField> blanks,
     Optional<RuleForm> rule)
     implements PolicyEditForm {
+  /** The field that says whether a question must be answered. */
+  public static final String REQUIRED = "required";
+
   /** For each section that can be written as a single text, the key that the text sets. */
   private static final Map<String, String> SHORTHAND_KEYS =
       Map.of("option", "name", "what a step must contain", "name", "chair", "post");
@@ -90,6 +94,13 @@ public record PolicySectionForm(
   public Map<String, List<String>> currentValues() {
     Map<String, List<String>> shown = new LinkedHashMap<>();
     rule.ifPresent(ruleForm -> shown.putAll(ruleForm.currentValues()));
+    if (rule.filter(ruleForm -> ruleForm.id().isEmpty()).isPresent()) {
+      shown.putAll(RuleDefaults.source(text, at));
+      shown.put(RuleForm.LEVEL, List.of(RuleDefaults.level(part)));
+    }
+    if (isQuestion()) {
+      shown.put(REQUIRED, List.of(value.containsKey("rule") ? "yes" : "no"));
+    }
     currentValues(blanks, shown);
     return QuorumInputMapper.toFormValues(this, shown);
   }
@@ -99,7 +110,13 @@ public record PolicySectionForm(
       if (field.kind() == Kind.WHICH) {
         currentBranch(field, value)
             .ifPresent(branch -> shown.put(field.name(), List.of(branch.key())));
-        field.branches().forEach(branch -> currentValues(branch.blanks(), shown));
+        field.branches().stream()
+            .filter(
+                branch ->
+                    !DueDateVariants.isVariant(branch)
+                        || !value.containsKey("by")
+                        || DueDateVariants.matches(branch, value))
+            .forEach(branch -> currentValues(branch.blanks(), shown));
       } else if (!field.kind().isOnSeparatePage() && value.containsKey(field.key())) {
         shown.putAll(FieldValueMapper.fields(field, value.get(field.key())));
       }
@@ -118,9 +135,58 @@ public record PolicySectionForm(
   @Override
   public PolicyFormSubmission normalise(PolicyFormSubmission submission) {
     PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, submission);
-    return validate(policyFormSubmission).isEmpty()
-        ? policyFormSubmission
-        : FieldValidator.normalise(this, policyFormSubmission);
+    return RuleDefaults.withSentence(
+        this,
+        validate(policyFormSubmission).isEmpty()
+            ? policyFormSubmission
+            : FieldValidator.normalise(this, policyFormSubmission));
+  }
+
+  /** Returns whether the section is a question, which is required if it has a rule. */
+  public boolean isQuestion() {
+    return part.equals("question");
+  }
+
+  /** Returns whether the section, as submitted, must have a rule. */
+  boolean needsRule(PolicyFormSubmission submission) {
+    if (isQuestion()) {
+      return submission.text(REQUIRED).equals("yes");
+    }
+    if (part.equals("chair")) { // A single role can be written without a rule.
+      Map<String, Object> now = new LinkedHashMap<>(value);
+      fill(blanks, submission, now);
+      return !now.keySet().equals(Set.of(shorthandKey()))
+          || !(text.layout().value(at).orElse(now) instanceof String);
+    }
+    return rule.filter(RuleForm::needed).isPresent();
+  }
+
+  /** Returns the edit that replaces a section, which may be missing, with its "not set" keyword. */
+  public static Optional<YamlEdit> unset(EditablePolicy policy, String at) {
+    String parent = EditablePolicy.parentPath(at);
+    return unsetKeyword(at)
+        .filter(keyword -> !policy.keys(parent).isEmpty())
+        .map(
+            keyword ->
+                policy.layout().has(at)
+                    ? new YamlEdit.Put(at, keyword)
+                    : new YamlEdit.Add(
+                        parent, Optional.of(EditablePolicy.lastSegment(at)), keyword));
+  }
+
+  /** Adds the parts that a new section must have but that its form does not ask for. */
+  private void addRequiredParts(Map<String, Object> now) {
+    if (part.equals("body")) {
+      List.of("chair", "quorum", "decides by").forEach(key -> now.putIfAbsent(key, "not set"));
+    } else if (part.equals("review") && now.get("rule") instanceof String id) {
+      Map<String, Object> referral = new LinkedHashMap<>(Map.of("rule", id));
+      List<String> subject =
+          text.keys("facts").keySet().stream().filter(CaseSubject::identifies).toList();
+      if (!subject.isEmpty() && !"yes".equals(now.get("matter"))) {
+        referral.put("facts", subject);
+      }
+      now.putIfAbsent("referral", referral);
+    }
   }
 
   /** Returns the path to delete to remove the whole section; empty if it cannot be removed. */
@@ -148,7 +214,7 @@ public record PolicySectionForm(
   public static Optional<Branch> currentBranch(FormField which, Map<?, ?> value) {
     List<Branch> all = which.branches();
     Optional<Branch> told =
-        all.stream().skip(1).filter(branch -> value.containsKey(branch.key())).findFirst();
+        all.stream().skip(1).filter(branch -> DueDateVariants.matches(branch, value)).findFirst();
     return told.isPresent() || value.isEmpty() ? told : Optional.of(all.get(0));
   }
 
@@ -159,15 +225,23 @@ public record PolicySectionForm(
     fill(blanks, submission, now);
     List<YamlEdit> edits = new ArrayList<>();
     NewSourceDocument own = new NewSourceDocument(text, submission);
-    rule.ifPresent(
-        ruleForm ->
-            applyRule(ruleForm.withSubmitted(own.withDocumentKey()), submission, now, edits));
+    if (isQuestion() && value.containsKey("rule") && submission.text(REQUIRED).equals("no")) {
+      now.keySet().removeAll(PolicySectionRemoval.RULE_DEFINITION_KEYS);
+      now.keySet()
+          .removeAll(Set.of("also carries", "must be", "unless answered", "newly required"));
+      edits.addAll(PolicySectionRemoval.keepRuleOf(text, at));
+    } else {
+      rule.ifPresent(
+          ruleForm ->
+              applyRule(ruleForm.withSubmitted(own.withDocumentKey()), submission, now, edits));
+    }
     if (adding) {
+      addRequiredParts(now);
       edits.add(added(now));
     } else {
       edits.addAll(0, changed(now));
     }
-    if (rule.isPresent() && !edits.isEmpty()) {
+    if (rule.isPresent() && !edits.isEmpty() && !submission.text(RuleForm.SAYS).isEmpty()) {
       edits.addAll(0, own.edits());
     }
     return edits;
@@ -227,7 +301,7 @@ public record PolicySectionForm(
     if (!same.isEmpty()) {
       now.put("rule", same);
     } else if (ruleForm.id().isEmpty() && ruleForm.hasText()) {
-      now.put("rule", PolicyIdGenerator.rule(nearestRuleId(), text.rules()));
+      now.put("rule", PolicyIdGenerator.rule(RuleDefaults.series(text, at), text.rules()));
       now.putAll(ruleForm.keys(Map.of()));
     } else if (now.containsKey("says")) {
       Map<String, Object> keys = ruleForm.keys(now);
@@ -239,18 +313,6 @@ public record PolicySectionForm(
     } else {
       edits.addAll(ruleForm.editsToDefinition(text, at));
     }
-  }
-
-  /** Returns the id of the nearest enclosing rule, whose numbering a new rule continues. */
-  private String nearestRuleId() {
-    for (String path = at; !path.isEmpty(); path = EditablePolicy.parentPath(path)) {
-      Object rule = text.keys(path).get("rule");
-      if (rule instanceof String id) {
-        return id;
-      }
-    }
-    List<String> all = text.rules();
-    return all.isEmpty() ? "R-" : all.get(all.size() - 1);
   }
 
   private YamlEdit added(Map<String, Object> now) {

@@ -68,6 +68,17 @@ public record PolicySectionRemoval(
         removedPaths.stream().flatMap(path -> notes(policy, path).stream()).toList());
   }
 
+  /** Returns the edits that keep a section's rule for the other sections that use it. */
+  public static List<YamlEdit> keepRuleOf(EditablePolicy policy, String at) {
+    Map<String, Object> keys = policy.keys(at);
+    keys.keySet().retainAll(RULE_DEFINITION_KEYS);
+    return keys.containsKey("says")
+            && keys.get("rule") instanceof String rule
+            && policy.pathsWithRule(rule, "").size() > 1
+        ? addToRules(policy, List.of(keys))
+        : List.of();
+  }
+
   static List<YamlEdit> addToRules(EditablePolicy policy, List<Map<String, Object>> rules) {
     Optional<Object> existing = policy.layout().value("rules");
     if (existing.isEmpty()) {

@@ -20,6 +20,22 @@ import org.jspecify.annotations.Nullable;
 public record ReferenceOptions(Map<?, ?> root) {
   private static final String REFERRAL = "referral";
 
+  /** The categories by which partnerships' types of review are compared. */
+  private static final List<String> CONCEPTS =
+      List.of(
+          "rapid review",
+          "statutory review",
+          "adult review",
+          "domestic abuse death review",
+          "child death review",
+          "learning review",
+          "notice of a death",
+          "audit",
+          "escalation",
+          "report",
+          "risk",
+          "other");
+
   private static final Map<String, String> GROUP_LABELS =
       Map.of(
           "agencies", "Organisations",
@@ -35,7 +51,65 @@ public record ReferenceOptions(Map<?, ?> root) {
 
   /** Returns the options of the given kinds that the section at this path may refer to. */
   public List<PolicyFormOption> options(List<String> kinds, String at, Map<?, ?> part) {
-    return kinds.stream().flatMap(kind -> options(kind, at, part)).toList();
+    List<PolicyFormOption> all = kinds.stream().flatMap(kind -> options(kind, at, part)).toList();
+    Map<String, Long> uses =
+        all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    option -> option.label().toLowerCase(Locale.UK), Collectors.counting()));
+    return all.stream()
+        .map(
+            option ->
+                uses.getOrDefault(option.label().toLowerCase(Locale.UK), 0L) > 1
+                    ? qualified(option)
+                    : option)
+        .toList();
+  }
+
+  /** Tells an organisation from the type of organisation that has the same name. */
+  private static PolicyFormOption qualified(PolicyFormOption option) {
+    return option.group().equals(GROUP_LABELS.get("tags"))
+        ? new PolicyFormOption(
+            option.value(), option.label() + " (any organisation of this type)", option.group())
+        : option;
+  }
+
+  /** Returns the usual categories of review, and any others that the policy uses. */
+  private Stream<PolicyFormOption> concepts() {
+    return Stream.concat(
+            CONCEPTS.stream(),
+            keys(root, "reviews").values().stream()
+                .flatMap(
+                    review ->
+                        review instanceof Map<?, ?> map
+                                && map.get("concept") instanceof String concept
+                            ? Stream.of(concept)
+                            : Stream.empty()))
+        .distinct()
+        .map(concept -> new PolicyFormOption(concept, capitalise(concept), ""));
+  }
+
+  /** Returns the questions of a review whose date can be a deadline. */
+  private Stream<PolicyFormOption> dateQuestions(String at, Map<?, ?> part) {
+    List<String> path = SchemaNavigator.segments(at);
+    Map<?, ?> review = path.size() > 1 ? part(keys(root, "reviews"), path.get(1)) : Map.of();
+    return Stream.<Object>concat(
+            Stream.of(keys(review, "referral")), steps(at, part).values().stream())
+        .flatMap(
+            form ->
+                form instanceof Map<?, ?> map
+                    ? keys(map, "asks").entrySet().stream()
+                    : Stream.<Map.Entry<?, ?>>empty())
+        .filter(
+            question ->
+                question.getValue() instanceof Map<?, ?> map
+                    && takes(map).equals("date")
+                    && "no".equals(map.get("personal")))
+        .map(
+            question ->
+                new PolicyFormOption(
+                    DueDateVariants.ANSWER + question.getKey(), name(question), ""))
+        .distinct();
   }
 
   private Stream<PolicyFormOption> options(String kind, String at, Map<?, ?> part) {
@@ -49,6 +123,9 @@ public record ReferenceOptions(Map<?, ?> root) {
               all("tags", "every ", name -> "Each of " + name, "Each organisation separately"));
       case REFERRAL -> Stream.of(new PolicyFormOption(REFERRAL, "The referral", ""));
       case "any agency" -> Stream.of(new PolicyFormOption(kind, "Any of your organisations", ""));
+      case "referrer" -> Stream.of(new PolicyFormOption("whoever referred", "The referrer", ""));
+      case "concepts" -> concepts();
+      case "date questions" -> dateQuestions(at, part);
       case "dates" -> facts("date");
       case "numbers" -> facts("number");
       case "steps" -> steps(at, part, "", "Steps");
@@ -73,8 +150,7 @@ public record ReferenceOptions(Map<?, ?> root) {
       case "rules" -> rules();
       case "different agencies" ->
           Stream.of(new PolicyFormOption(kind, "From different organisations", ""));
-      case "not set" ->
-          Stream.of(new PolicyFormOption("not set", "Your documents do not set this", ""));
+      case "not set" -> Stream.of(new PolicyFormOption("not set", "Not set", ""));
       default -> all(kind, "", name -> name, GROUP_LABELS.getOrDefault(kind, ""));
     };
   }
@@ -122,7 +198,12 @@ public record ReferenceOptions(Map<?, ?> root) {
   private Stream<PolicyFormOption> steps(String at, Map<?, ?> part, String before, String group) {
     return steps(at, part).entrySet().stream()
         .filter(e -> !at.endsWith("." + e.getKey()))
-        .map(e -> new PolicyFormOption(before + e.getKey(), name(e), group));
+        .map(
+            e ->
+                new PolicyFormOption(
+                    before + e.getKey(),
+                    (before.isEmpty() ? "" : "Planned date of: ") + name(e),
+                    group));
   }
 
   /** Returns the possible prerequisites: each step on its own and with each of its outcomes. */

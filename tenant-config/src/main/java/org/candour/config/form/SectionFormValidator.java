@@ -12,6 +12,9 @@ import org.candour.config.form.FormField.Kind;
 record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
   static final String NO_NAME = "Enter a name that contains letters";
 
+  private static final Set<String> NAME_KEYS =
+      Set.of("name", "duty", "decision", "endorsement", "task");
+
   /**
    * Returns errors for missing values and options that were not offered and, on the other fields,
    * for values that would make the policy invalid.
@@ -61,12 +64,29 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
           && !field.kind().isOnSeparatePage()
           && FieldValueMapper.read(field, sent, Optional.empty()).isEmpty()) {
         wrong.add(new PolicyFieldError(field.name(), "Answer this question: " + field.label()));
-      } else if (field.key().equals("name") && isInvalidName(sent.text(field.name()))) {
-        wrong.add(new PolicyFieldError(field.name(), NO_NAME));
+      } else if (field.kind() == Kind.TEXT
+          && !sent.text(field.name()).equals(form.value().get(field.key()))) {
+        textProblem(field)
+            .ifPresent(problem -> wrong.add(new PolicyFieldError(field.name(), problem)));
       } else if (hasUnknownReference(field)) {
         wrong.add(new PolicyFieldError(field.name(), FieldValidator.CHOOSE));
       }
     }
+  }
+
+  private Optional<String> textProblem(FormField field) {
+    String text = sent.text(field.name());
+    if (text.isEmpty() || !NAME_KEYS.contains(field.key())) {
+      return NameValidator.sentenceProblem(text);
+    }
+    String collection = form.adding() ? form.at() : EditablePolicy.parentPath(form.at());
+    String own = form.adding() ? "" : EditablePolicy.lastSegment(form.at());
+    return NameValidator.problem(
+        text,
+        form.text().keys(collection).entrySet().stream()
+            .filter(sibling -> !sibling.getKey().equals(own) && !field.key().equals("task"))
+            .flatMap(sibling -> ReferenceOptions.title(sibling.getValue()).stream())
+            .toList());
   }
 
   /** Returns whether the text is non-empty but has no letter or digit. */

@@ -120,9 +120,9 @@ final class AnchorParser {
             .orElseGet(this::referral);
     boolean anyOfIts = !meeting.group(1).equals("of");
     String name =
-        (anyOfIts ? "the next meeting in the calendar of the " : "the next meeting of the ")
+        (anyOfIts ? "the first scheduled meeting of the " : "the first meeting of the ")
             + context.names().displayName(SymbolKind.BODY, body)
-            + " set for after: "
+            + " after "
             + after.name();
     return new DeadlineAnchor.NextMeeting(body, after, name, anyOfIts);
   }

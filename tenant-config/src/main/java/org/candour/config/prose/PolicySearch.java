@@ -86,12 +86,16 @@ public final class PolicySearch {
 
   private long countWords(String text) {
     String normalised = normalise(text);
-    return words.stream().filter(normalised::contains).count();
+    return words.stream().filter(word -> SearchSynonyms.indexIn(normalised, word) >= 0).count();
   }
 
   private int firstMatch(String text) {
     String normalised = normalise(text);
-    return words.stream().mapToInt(normalised::indexOf).filter(at -> at >= 0).min().orElse(0);
+    return words.stream()
+        .mapToInt(word -> SearchSynonyms.indexIn(normalised, word))
+        .filter(at -> at >= 0)
+        .min()
+        .orElse(0);
   }
 
   private static String normalise(String text) {

@@ -81,6 +81,8 @@ public class TemplateRenderer {
             ROOT + "organisations/fields.vm",
             ROOT + "returns/parts.vm",
             ROOT + "policy/parts/fields.vm",
+            ROOT + "policy/diagram.vm",
+            ROOT + "policy/builder/parts.vm",
             ROOT + "policy/drafts/parts.vm",
             ROOT + "policy/drafts/review.vm",
             ROOT + "packs/blocks.vm",

@@ -17,6 +17,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.policy.DraftView;
 import org.candour.application.request.Caller;
@@ -57,6 +58,7 @@ public class PolicyController {
         new PolicyReader(
                 caller,
                 PlainPolicy.of(caller.framework()),
+                Optional.of(caller.framework()),
                 policyUrl(caller),
                 caller.inBusinessUnit() ? policyUrl(caller) + "/draft/part" : "",
                 () -> new PolicyReader.Header(next(caller), actionLinks(caller), update(caller)),

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.candour.application.request.Caller;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyTopic;
+import org.candour.domain.framework.Framework;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -41,18 +42,21 @@ public final class PolicyReader {
   private final Caller caller;
   private final PolicyOutline outline;
   private final String editUrl;
+  private final Optional<Framework> framework;
   private final Supplier<Header> header;
   private final Supplier<List<WarningView>> warnings;
 
   /**
    * The header and warnings are computed only for the pages that show them.
    *
+   * @param framework the source of the pathway diagrams; empty if the text has errors
    * @param url the URL of the index
    * @param editUrl the base URL for editing a sentence; empty if the user may not
    */
   public PolicyReader(
       Caller caller,
       PlainPolicy policy,
+      Optional<Framework> framework,
       String url,
       String editUrl,
       Supplier<Header> header,
@@ -60,6 +64,7 @@ public final class PolicyReader {
     this.caller = caller;
     this.outline = new PolicyOutline(policy, url);
     this.editUrl = editUrl;
+    this.framework = framework;
     this.header = header;
     this.warnings = warnings;
   }
@@ -96,7 +101,7 @@ public final class PolicyReader {
 
   private View topic(Page index, PolicyTopic topic) {
     Link[] parent = outline.find(topic.parentId()).map(outline::link).stream().toArray(Link[]::new);
-    return topic(index, PolicyTopicPage.of(outline, topic, editUrl), parent);
+    return topic(index, PolicyTopicPage.of(outline, topic, editUrl, framework), parent);
   }
 
   private View topic(Page index, PolicyTopicPage model, Link... parent) {

@@ -3,16 +3,23 @@ package org.candour.web.policy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
 import org.candour.config.prose.PolicyTopic;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.RuleDescription;
 import org.candour.web.common.Link;
 import org.candour.web.common.RuleLink;
 import org.candour.web.common.Urls;
 import org.candour.web.policy.PolicyPage.RuleNote;
+import org.candour.web.policy.diagram.Diagram;
+import org.candour.web.policy.diagram.DiagramFactory;
 
 /**
  * View model of one topic of a policy, or of all of them for printing.
@@ -22,6 +29,8 @@ import org.candour.web.policy.PolicyPage.RuleNote;
  * @param children the topics below this one, such as a review's steps
  * @param previous the sibling before this one, if any
  * @param next the sibling after this one, if any
+ * @param pathway the diagram, if the topic is a review type
+ * @param editPathway the URL for editing the diagram; empty if the user may not
  */
 public record PolicyTopicPage(
     int version,
@@ -32,7 +41,9 @@ public record PolicyTopicPage(
     List<Block> blocks,
     List<Child> children,
     List<Link> previous,
-    List<Link> next) {
+    List<Link> next,
+    List<Diagram> pathway,
+    String editPathway) {
 
   /** The content of a topic. Its heading is empty when it has the page to itself. */
   public record Block(
@@ -55,7 +66,22 @@ public record PolicyTopicPage(
   public record StatementView(
       String topic, String text, List<RuleDescription> parts, boolean notSet, String editQuery) {}
 
-  static PolicyTopicPage of(PolicyOutline outline, PolicyTopic topic, String editUrl) {
+  static PolicyTopicPage of(
+      PolicyOutline outline, PolicyTopic topic, String editUrl, Optional<Framework> framework) {
+    Optional<ReviewType> review =
+        framework.stream()
+            .flatMap(found -> found.pathways().stream())
+            .filter(type -> PathwayGraph.path(type).equals(topic.path()))
+            .findFirst();
+    UnaryOperator<String> urlOfPath =
+        path ->
+            outline.urlOf(
+                outline
+                    .topics()
+                    .filter(other -> other.path().equals(path))
+                    .findFirst()
+                    .orElse(topic)
+                    .id());
     List<PolicyTopic> siblings =
         topic.parentId().isEmpty() ? List.of(topic) : outline.childrenOf(topic.parentId());
     int position = siblings.indexOf(topic);
@@ -70,7 +96,14 @@ public record PolicyTopicPage(
             .map(child -> new Child(child.title(), outline.urlOf(child.id()), summary(child)))
             .toList(),
         position == 0 ? List.of() : List.of(outline.link(siblings.get(position - 1))),
-        siblings.stream().skip(position + 1L).limit(1).map(outline::link).toList());
+        siblings.stream().skip(position + 1L).limit(1).map(outline::link).toList(),
+        review.stream()
+            .map(type -> DiagramFactory.readOnly(framework.orElseThrow(), type, urlOfPath))
+            .toList(),
+        review
+            .filter(type -> !editUrl.isEmpty())
+            .map(type -> editUrl + "?at=" + Urls.encode(PathwayGraph.stepsPath(type)))
+            .orElse(""));
   }
 
   static PolicyTopicPage whole(PolicyOutline outline, String editUrl) {
@@ -84,7 +117,9 @@ public record PolicyTopicPage(
         outline.topics().map(topic -> block(topic, topic.title(), anchored)).toList(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        List.of(),
+        "");
   }
 
   /** Returns the first statements on who does a step and on its deadline, where they are set. */

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.request.Caller;
@@ -199,6 +200,7 @@ class PolicyPageTest {
     return new PolicyReader(
         CALLER,
         PlainPolicy.of(framework),
+        Optional.of(framework),
         URL,
         "",
         () -> new PolicyReader.Header(next, List.of(), ""),

@@ -80,4 +80,8 @@ public interface ProgressRepository {
   /** Counts the cases that {@link #matching} finds. */
   long countMatching(
       PartnershipId partnership, AccessScope scope, CaseFilter cases, ReviewFilter reviews);
+
+  /** Returns the open tasks for one step of a review type, or of the duties of the case itself. */
+  List<OpenTaskItem> tasksAtStep(
+      PartnershipId partnership, AccessScope scope, String reviewType, String step, int most);
 }

@@ -49,6 +49,7 @@ public class StaticFileServlet extends HttpServlet {
           "commission",
           "meetings",
           "publication",
+          "pathway",
           "policy");
 
   private final transient Map<String, byte[]> cache = new ConcurrentHashMap<>();

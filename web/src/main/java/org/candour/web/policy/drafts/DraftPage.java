@@ -94,7 +94,7 @@ public record DraftPage(
             .filter(
                 versionView ->
                     versionView.stands() != Status.WAITS && versionView.stands() != Status.RETURNED)
-            .map(DraftPage::version)
+            .map(versionView -> version(versionView, versions))
             .toList(),
         templates,
         versions.stream()
@@ -150,14 +150,22 @@ public record DraftPage(
             : "");
   }
 
-  private static Link version(VersionView versionView) {
+  /** The latest approved version is the default, so that a draft does not undo its changes. */
+  private static Link version(VersionView versionView, List<VersionView> all) {
+    int latest =
+        all.stream()
+            .filter(
+                other -> other.stands() == Status.IN_FORCE || other.stands() == Status.SCHEDULED)
+            .mapToInt(VersionView::version)
+            .max()
+            .orElse(0);
     String words =
         "Version "
             + versionView.version()
             + ", "
             + versionView.stands().label().toLowerCase(Locale.UK);
     return new Link(
-        words, Integer.toString(versionView.version()), versionView.stands() == Status.IN_FORCE);
+        words, Integer.toString(versionView.version()), versionView.version() == latest);
   }
 
   /** Returns the saved revisions, newest first. */

@@ -78,6 +78,7 @@ public class VersionsController {
         new PolicyReader(
                 caller,
                 read.policy().orElseThrow(NotFoundException::new),
+                read.framework(),
                 PolicyUrls.version(caller, version),
                 "",
                 () -> new PolicyReader.Header(view.stands().label() + ".", List.of(), ""),

@@ -9,6 +9,7 @@ import org.candour.config.prose.PolicyChanges.Changed;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.config.prose.SearchSynonyms;
 import org.candour.web.common.Link;
 import org.candour.web.policy.PolicyPage;
 import org.candour.web.policy.PolicyPage.RuleNote;
@@ -109,6 +110,6 @@ public record ChapterPage(
   static boolean containsAllWords(String text, String wanted) {
     String plain = text.toLowerCase(Locale.UK);
     return List.of(wanted.toLowerCase(Locale.UK).split("\\s+", -1)).stream()
-        .allMatch(plain::contains);
+        .allMatch(word -> SearchSynonyms.indexIn(plain, word) >= 0);
   }
 }

@@ -1,11 +1,14 @@
 package org.candour.web.policy.parts;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
 import org.candour.config.prose.PolicyStatement;
+import org.candour.web.common.Link;
 
 /**
  * View model of the draft's chapters and any search results.
@@ -19,14 +22,25 @@ public record ChaptersPage(
     String wanted,
     boolean unreadable,
     List<ChapterLine> chapters,
-    List<SearchHit> found,
+    List<SearchGroup> found,
     String another,
-    String names) {
+    String names,
+    List<Link> pathways,
+    List<Link> tables,
+    List<Link> adds) {
   /** A chapter with its counts of changes and errors. */
   public record ChapterLine(String title, String href, String notes) {}
 
   /** A matching sentence. */
-  public record SearchHit(String chapter, String says, String href) {}
+  public record SearchHit(String says, String href) {}
+
+  /**
+   * The matches in one step, panel or other section.
+   *
+   * @param within the title of the chapter that contains it; may be empty
+   * @param hits the matching sentences; empty if it is the section's name that matches
+   */
+  public record SearchGroup(String title, String within, String href, List<SearchHit> hits) {}
 
   static ChaptersPage of(OpenDraft draft, String wanted) {
     List<PolicyChapter> chapters =
@@ -39,7 +53,21 @@ public record ChaptersPage(
         chapters.stream().map(chapter -> line(draft, chapter)).toList(),
         wanted.isEmpty() ? List.of() : found(draft, chapters, wanted),
         draft.url() + "/another-review",
-        draft.sectionUrl("", ""));
+        draft.sectionUrl("", ""),
+        draft.read().lenientFramework().stream()
+            .flatMap(framework -> framework.pathways().stream())
+            .map(review -> Link.to(review.name(), draft.pathwayUrl(PathwayGraph.path(review))))
+            .toList(),
+        List.of(
+            Link.to("All deadlines", draft.overviewUrl("deadlines")),
+            Link.to("All panels and groups", draft.overviewUrl("panels")),
+            Link.to("All forms", draft.overviewUrl("forms")),
+            Link.to("All escalation routes", draft.overviewUrl("escalation"))),
+        List.of(
+            Link.to("Add a panel or group", draft.builderUrl("bodies")),
+            Link.to("Add an escalation route", draft.builderUrl("ladders")),
+            Link.to("Add an organisation", draft.addUrl("agencies")),
+            Link.to("Add a role", draft.addUrl("posts"))));
   }
 
   private static ChapterLine line(OpenDraft draft, PolicyChapter chapter) {
@@ -71,29 +99,53 @@ public record ChaptersPage(
     return ids;
   }
 
-  private static List<SearchHit> found(
+  private static List<SearchGroup> found(
       OpenDraft draft, List<PolicyChapter> chapters, String wanted) {
-    List<SearchHit> found = new ArrayList<>();
-    chapters.forEach(chapter -> found(draft, chapter, wanted, found));
+    List<SearchGroup> found = new ArrayList<>();
+    chapters.forEach(chapter -> search(draft, chapter, "", wanted, found));
+    found.sort(Comparator.comparing(group -> !group.hits().isEmpty()));
     return found;
   }
 
-  private static void found(
-      OpenDraft draft, PolicyChapter chapter, String wanted, List<SearchHit> found) {
+  private static void search(
+      OpenDraft draft,
+      PolicyChapter chapter,
+      String within,
+      String wanted,
+      List<SearchGroup> found) {
+    boolean named = ChapterPage.containsAllWords(chapter.shortTitle(), wanted);
+    List<SearchHit> hits = named ? List.of() : hits(draft, chapter, wanted);
+    if (named || !hits.isEmpty()) {
+      found.add(new SearchGroup(chapter.title(), within, pageOf(draft, chapter.at()), hits));
+    }
+    chapter.chapters().forEach(child -> search(draft, child, chapter.title(), wanted, found));
+  }
+
+  private static String pageOf(OpenDraft draft, String at) {
+    if (at.matches("reviews\\.[^.]+|case duties")) {
+      return draft.pathwayUrl(at);
+    }
+    return at.matches("(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+")
+        ? draft.builderUrl(at)
+        : PolicySectionPageFactory.chapterUrl(draft, at);
+  }
+
+  private static List<SearchHit> hits(OpenDraft draft, PolicyChapter chapter, String wanted) {
+    List<SearchHit> hits = new ArrayList<>();
     for (PolicyClause clause : chapter.clauses()) {
-      for (PolicyStatement policyStatement : clause.statements()) {
-        String whole =
-            policyStatement.topic() + " " + String.join(" ", policyStatement.lines().toList());
-        String about = chapter.title() + " " + whole + " " + clause.rule().says();
-        if (ChapterPage.containsAllWords(about, wanted)) {
-          found.add(
-              new SearchHit(
-                  chapter.title(),
-                  whole,
-                  draft.sectionUrl(policyStatement.at(), clause.rule().id().value())));
+      for (PolicyStatement statement : clause.statements()) {
+        String whole = statement.topic() + ": " + String.join(" ", statement.lines().toList());
+        if (ChapterPage.containsAllWords(
+            chapter.title() + " " + whole + " " + clause.rule().says(), wanted)) {
+          hits.add(
+              new SearchHit(whole, draft.sectionUrl(statement.at(), clause.rule().id().value())));
         }
       }
     }
-    chapter.chapters().forEach(policyChapter -> found(draft, policyChapter, wanted, found));
+    List<SearchHit> direct =
+        hits.stream()
+            .filter(hit -> ChapterPage.containsAllWords(chapter.title() + " " + hit.says(), wanted))
+            .toList();
+    return direct.isEmpty() ? hits : direct;
   }
 }

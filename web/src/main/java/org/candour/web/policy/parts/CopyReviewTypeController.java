@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
@@ -68,6 +69,13 @@ public class CopyReviewTypeController {
     }
     if (formData.text(NAME).isEmpty()) {
       errors.add(new PolicyFieldError(NAME, "Enter a name for the new type of review"));
+    } else {
+      NameValidator.problem(
+              formData.text(NAME),
+              policy.lexicon().options(List.of("reviews"), "", Map.of()).stream()
+                  .map(PolicyFormOption::label)
+                  .toList())
+          .ifPresent(problem -> errors.add(new PolicyFieldError(NAME, problem)));
     }
     if (!errors.isEmpty()) {
       return show(
@@ -89,7 +97,7 @@ public class CopyReviewTypeController {
         draft,
         formData,
         copy.text(),
-        revision -> draft.chaptersUrl() + "/review-" + copy.id(),
+        revision -> OpenDraft.withSaved(draft.pathwayUrl("reviews." + copy.id()), revision),
         (status, against) -> show(status, drafts.open(partnership, security), formData, against));
   }
 

@@ -2,6 +2,7 @@ package org.candour.web.policy.parts;
 
 import java.util.List;
 import org.candour.config.error.FrameworkError;
+import org.candour.config.form.EditTarget;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.web.common.Link;
 import org.candour.web.form.ErrorSummary;
@@ -53,6 +54,6 @@ public record DraftChecksPage(
         formatter.suggestedFix(error),
         draft.read().text().isEmpty() || at.isEmpty()
             ? draft.url() + "/text#line-" + error.place().line()
-            : draft.sectionUrl(at, ""));
+            : draft.sectionUrl(EditTarget.pathToFix(error), ""));
   }
 }

@@ -45,6 +45,8 @@ public class DraftUndoController {
         formData,
         view ->
             PageResponses.redirectTo(
-                draft.sectionUrl("", "") + "&saved=" + view.draft().revision()));
+                OpenDraft.withSaved(
+                    draft.returnUrl(formData).orElse(draft.sectionUrl("", "")),
+                    view.draft().revision())));
   }
 }

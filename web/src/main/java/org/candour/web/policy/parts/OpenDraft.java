@@ -1,6 +1,8 @@
 package org.candour.web.policy.parts;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.candour.application.policy.DraftView;
 import org.candour.application.request.Caller;
 import org.candour.config.error.FrameworkError;
@@ -13,6 +15,7 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
+import org.candour.web.form.FormData;
 import org.candour.web.policy.DraftRevisionToken;
 
 /**
@@ -22,6 +25,13 @@ import org.candour.web.policy.DraftRevisionToken;
  * @param base the version against which its changes are shown
  */
 public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, ParsedDraft base) {
+  /** The field that names the page to return to after a change, relative to the draft. */
+  public static final String BACK = "back";
+
+  private static final Pattern RETURN_PAGE =
+      Pattern.compile(
+          "(pathway|overview/[a-z]+)(\\?at=[a-z0-9.-]+(%20[a-z]+)?)?|build/[a-z][a-z0-9_.-]*");
+
   /** Returns the changes since the base version. */
   public List<Changed> changes() {
     return read.policy().isPresent() && base.policy().isPresent()
@@ -89,5 +99,48 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
     all[0] = Link.to("Draft", url());
     System.arraycopy(above, 0, all, 1, above.length);
     return Page.of(caller, MenuSection.POLICY, title).withBreadcrumbs(all);
+  }
+
+  /** Returns the URL of the diagram of the review type that contains a path. */
+  public String pathwayUrl(String at) {
+    return url()
+        + "/pathway?at="
+        + Urls.encode(at.replaceFirst("^(reviews\\.[^.]+|case duties).*", "$1"));
+  }
+
+  /** Returns the URL of the one-page form for a path. */
+  public String builderUrl(String at) {
+    return url() + "/build/" + Urls.encode(at.replace(' ', '_'));
+  }
+
+  /** Returns the URL of an overview table. */
+  public String overviewUrl(String table) {
+    return url() + "/overview/" + table;
+  }
+
+  /** Returns the value of {@link #BACK} for one of the draft's pages. */
+  public String returnValue(String pageUrl) {
+    return pageUrl.substring(url().length() + 1);
+  }
+
+  /** Adds the page to return to, to the URL of a form. */
+  public String returningTo(String pageUrl, String formUrl) {
+    return formUrl
+        + (formUrl.contains("?") ? "&" : "?")
+        + BACK
+        + "="
+        + Urls.encode(returnValue(pageUrl));
+  }
+
+  /** Returns the page that a form asked to return to, if it is one of the draft's. */
+  public Optional<String> returnUrl(FormData formData) {
+    return Optional.of(formData.text(BACK))
+        .filter(RETURN_PAGE.asMatchPredicate())
+        .map(page -> url() + "/" + page);
+  }
+
+  /** Adds the revision that was just saved, so that the page confirms it and offers to undo it. */
+  public static String withSaved(String pageUrl, int revision) {
+    return pageUrl + (pageUrl.contains("?") ? "&" : "?") + "saved=" + revision;
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Kind;
@@ -40,6 +41,7 @@ public record PolicyFieldView(
     String error) {
   private static final int MANY = 8;
   private static final int FEW = 3;
+  private static final Set<String> YES_BY_DEFAULT = Set.of("personal", "counts", "votes");
 
   /** A group of options. The name is empty if it is the only group. */
   public record GroupView(String name, List<PickView> picks) {}
@@ -59,9 +61,16 @@ public record PolicyFieldView(
       List<PolicyFieldError> errors) {
     List<PolicyFieldView> all(List<FormField> blanks) {
       return blanks.stream()
-          .filter(formField -> !formField.kind().isOnSeparatePage())
+          .filter(
+              formField -> !formField.kind().isOnSeparatePage() && !hasNothingToOffer(formField))
           .map(this::field)
           .toList();
+    }
+
+    private boolean hasNothingToOffer(FormField field) {
+      return !field.needed()
+          && Set.of(Kind.NAME, Kind.NAMES, Kind.STEPS).contains(field.kind())
+          && picks(field).isEmpty();
     }
 
     /** Builds a field that is not defined in the schema. */
@@ -167,9 +176,17 @@ public record PolicyFieldView(
       return field.needed()
           ? picks
           : Stream.concat(
-                  picks.stream(),
-                  Stream.of(new PolicyFormOption("", "Your documents do not say", "")))
+                  picks.stream(), Stream.of(new PolicyFormOption("", defaultLabel(field), "")))
               .toList();
+    }
+
+    private static String defaultLabel(FormField field) {
+      if (field.kind() != Kind.YES_NO) {
+        return "Not set";
+      }
+      return field.key().equals("if not known")
+          ? "Wait until it is known"
+          : "Use the default: " + (YES_BY_DEFAULT.contains(field.key()) ? "yes" : "no");
     }
 
     private List<GroupView> groups(FormField field, List<PolicyFormOption> picks, int before) {

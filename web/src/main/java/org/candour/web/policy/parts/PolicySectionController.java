@@ -25,6 +25,7 @@ import org.candour.config.form.PolicyEditForm;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.config.form.PolicySectionForm;
+import org.candour.config.form.PolicySectionRemoval;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -60,17 +61,37 @@ public class PolicySectionController {
           draft.page("Your change has been saved"),
           saved.page(draft, request, revision));
     }
-    return form(draft, request);
+    return request
+        .builderUrl(draft)
+        .map(PageResponses::redirectTo)
+        .orElseGet(
+            () ->
+                form(draft, request, new FormData(here.getQueryParameters()).text(OpenDraft.BACK)));
+  }
+
+  /** A new type of review opens on its pathway, and a form opened from a builder returns to it. */
+  private String savedUrl(
+      OpenDraft draft, SectionEditRequest request, FormData formData, int revision) {
+    Optional<String> newReview =
+        request.adding() && request.at().equals("reviews")
+            ? saver.text(draft, revision).lastAddedPath("reviews", saver.text(draft, revision - 1))
+            : Optional.empty();
+    return OpenDraft.withSaved(
+        newReview
+            .map(draft::pathwayUrl)
+            .or(() -> draft.returnUrl(formData))
+            .orElse(request.url(draft)),
+        revision);
   }
 
   /** Shows the form when its action URL is requested. */
   @GET
   @Path("{spot}")
   public Response form(@PathParam("spot") String spot, @Context SecurityContext security) {
-    return form(drafts.open(partnership, security), SectionEditRequest.of(spot));
+    return form(drafts.open(partnership, security), SectionEditRequest.of(spot), "");
   }
 
-  private Response form(OpenDraft draft, SectionEditRequest request) {
+  private Response form(OpenDraft draft, SectionEditRequest request, String back) {
     Optional<EditablePolicy> text = draft.read().text();
     if (text.isEmpty()) {
       return PageResponses.redirectTo(draft.chaptersUrl());
@@ -88,7 +109,7 @@ public class PolicySectionController {
               200,
               draft,
               request,
-              PolicyFormAdapter.initialFormData(request.sheet(text.get()).currentValues()),
+              initialValues(request.sheet(text.get()), back),
               draft.draft().draft().revision(),
               List.of());
     };
@@ -103,13 +124,15 @@ public class PolicySectionController {
     SectionEditRequest request = SectionEditRequest.of(formData);
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
-    Optional<String> silence = PolicySectionForm.unsetKeyword(request.at());
-    if (formData.is("unset", "yes") && silence.isPresent()) {
+    Optional<YamlEdit> unset = PolicySectionForm.unset(policy, request.at());
+    if (formData.is("unset", "yes") && unset.isPresent()) {
       return saver.save(
           draft,
           formData,
-          new YamlEdit.Put(request.at(), silence.get()).applyTo(policy.yaml()),
-          revision -> request.url(draft) + "&saved=" + revision,
+          YamlEdits.apply(
+              unset.get().applyTo(policy.yaml()),
+              PolicySectionRemoval.keepRuleOf(policy, request.at())),
+          revision -> savedUrl(draft, request, formData, revision),
           (status, against) -> showOnNewestRevision(status, security, request, formData, against));
     }
     PolicyEditForm sheet = request.sheet(policy);
@@ -122,12 +145,15 @@ public class PolicySectionController {
     }
     List<YamlEdit> edits = sheet.edits(fields);
     return edits.isEmpty()
-        ? PageResponses.redirectTo(PolicySectionPageFactory.chapterUrl(draft, request.at()))
+        ? PageResponses.redirectTo(
+            draft
+                .returnUrl(formData)
+                .orElse(PolicySectionPageFactory.chapterUrl(draft, request.at())))
         : saver.save(
             draft,
             formData,
             YamlEdits.apply(policy.yaml(), edits),
-            revision -> request.url(draft) + "&saved=" + revision,
+            revision -> savedUrl(draft, request, formData, revision),
             (status, against) ->
                 showOnNewestRevision(status, security, request, formData, against));
   }
@@ -163,5 +189,11 @@ public class PolicySectionController {
         new PolicySectionPageFactory(draft, request, formData, errors).page(seen);
     return pages.show(
         status, "policy/parts/part.vm", draft.page(page.title()).failing(!errors.isEmpty()), page);
+  }
+
+  private static FormData initialValues(PolicyEditForm form, String back) {
+    FormData values = PolicyFormAdapter.initialFormData(form.currentValues());
+    values.fields().putSingle(OpenDraft.BACK, back);
+    return values;
   }
 }

@@ -104,18 +104,6 @@ public record PolicySectionPage(
     return picks;
   }
 
-  /** The enforcement levels, with plain-language labels. */
-  static final List<PolicyFormOption> LEVELS =
-      List.of(
-          new PolicyFormOption("refuse", "The action is refused", ""),
-          new PolicyFormOption(
-              "refuse unless a reason is given",
-              "The action is refused unless a reason is given",
-              ""),
-          new PolicyFormOption("warn", "The action is allowed but flagged", ""),
-          new PolicyFormOption("remind", "Reminders are sent", ""),
-          new PolicyFormOption("inform", "Nothing, because the rule is for information", ""));
-
   /** Whether the rule does not exist yet. */
   static boolean isNew(RuleForm rule) {
     return rule.id().isEmpty();

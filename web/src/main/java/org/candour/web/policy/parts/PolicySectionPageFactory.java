@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.config.form.ConditionForm;
 import org.candour.config.form.DeadlinePreview;
 import org.candour.config.form.EditablePolicy;
@@ -18,6 +19,7 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicySectionActions;
 import org.candour.config.form.PolicySectionForm;
+import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.RuleForm;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.web.common.Link;
@@ -52,10 +54,20 @@ record PolicySectionPageFactory(
     List<FormField> asked =
         form.blanks().stream().filter(formField -> !formField.kind().isOnSeparatePage()).toList();
     List<PolicyFieldView> shown =
-        maker.all(
-            asked.stream()
-                .filter(formField -> PolicySectionPage.isPrimary(formField, focus))
-                .toList());
+        new ArrayList<>(
+            maker.all(
+                asked.stream()
+                    .filter(formField -> PolicySectionPage.isPrimary(formField, focus))
+                    .toList()));
+    if (form.isQuestion()) {
+      shown.add(
+          maker.customField(
+              PolicySectionForm.REQUIRED,
+              "radios",
+              "Must this be answered?",
+              List.of(
+                  new PolicyFormOption("yes", "Yes", ""), new PolicyFormOption("no", "No", ""))));
+    }
     List<PolicyFieldView> more =
         maker.all(
             asked.stream()
@@ -123,11 +135,17 @@ record PolicySectionPageFactory(
     String at = request.at();
     return new PolicySectionPage(
         request.actionUrl(draft, policy),
-        chapterUrl(draft, at),
+        draft.returnUrl(formData).orElse(chapterUrl(draft, at)),
         "",
         title,
         policy.breadcrumb(at),
-        request.hiddenFields(),
+        Stream.concat(
+                request.hiddenFields().stream(),
+                draft
+                    .returnUrl(formData)
+                    .map(url -> new FormData.HiddenField(OpenDraft.BACK, draft.returnValue(url)))
+                    .stream())
+            .toList(),
         draft.revisionToken(seen),
         false,
         none(),
@@ -223,14 +241,14 @@ record PolicySectionPageFactory(
         formData.text(RuleForm.ASSUMED),
         rule.needed(),
         part.equals("question")
-            ? "Add a rule to make the question required. Without one, it is optional."
+            ? "Only a question that must be answered has a rule. Entering one makes it required."
             : "",
         rule.others(),
         rule.twin(),
         PolicySectionPage.picks(
             "f-rule-document", policy.documents(), List.of(formData.text(RuleForm.DOCUMENT))),
         PolicySectionPage.picks(
-            "f-rule-level", PolicySectionPage.LEVELS, List.of(formData.text(RuleForm.LEVEL))),
+            "f-rule-level", RuleDefaults.LEVELS, List.of(formData.text(RuleForm.LEVEL))),
         PolicySectionPage.picks("f-rule-aside", posts, formData.all(RuleForm.ASIDE)),
         rules.size() > 1
             ? PolicySectionPage.picks("f-rule-same", rules, List.of(formData.text(RuleForm.SAME)))

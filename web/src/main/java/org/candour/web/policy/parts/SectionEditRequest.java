@@ -3,6 +3,7 @@ package org.candour.web.policy.parts;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.config.builder.BuilderForm;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyEditForm;
@@ -102,5 +103,20 @@ record SectionEditRequest(String at, String rule, boolean adding, boolean only) 
   /** Returns the URL of this section's edit page. */
   String url(OpenDraft draft) {
     return draft.sectionUrl(at, rule) + (adding ? "&add=yes" : "") + (only ? "&only=yes" : "");
+  }
+
+  /** Returns the URL of the diagram or one-page form that replaces this list or form, if any. */
+  Optional<String> builderUrl(OpenDraft draft) {
+    boolean steps = at.matches("reviews\\.[^.]+\\.steps|case duties");
+    if (draft.read().text().flatMap(policy -> BuilderForm.at(policy, at)).isEmpty()) {
+      return Optional.empty();
+    } else if (steps && !adding) {
+      return Optional.of(draft.pathwayUrl(at));
+    }
+    boolean replaced =
+        adding
+            ? steps || at.equals("bodies") || at.equals("ladders")
+            : at.endsWith(".asks") && rule.isEmpty();
+    return replaced ? Optional.of(draft.builderUrl(at)) : Optional.empty();
   }
 }

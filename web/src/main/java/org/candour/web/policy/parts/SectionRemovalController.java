@@ -16,10 +16,13 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.config.builder.StepBypass;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicySectionRemoval;
+import org.candour.config.pathway.PathwayGraph;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -52,7 +55,7 @@ public class SectionRemovalController {
   @GET
   public Response confirm(@Context UriInfo here, @Context SecurityContext security) {
     OpenDraft draft = drafts.open(partnership, security);
-    return show(200, draft, new FormData(here.getQueryParameters()).text("at"), List.of());
+    return show(200, draft, new FormData(here.getQueryParameters()), List.of());
   }
 
   @POST
@@ -68,29 +71,38 @@ public class SectionRemovalController {
     return saver.save(
         draft,
         formData,
-        PolicySectionRemoval.of(policy, at).text(),
-        revision -> draft.sectionUrl(EditablePolicy.parentPath(at), "") + "&saved=" + revision,
-        (status, errors) -> show(status, drafts.open(partnership, security), at, errors));
+        PolicySectionRemoval.of(StepBypass.of(policy, at).policy(), at).text(),
+        revision ->
+            OpenDraft.withSaved(
+                draft
+                    .returnUrl(formData)
+                    .orElse(draft.sectionUrl(EditablePolicy.parentPath(at), "")),
+                revision),
+        (status, errors) -> show(status, drafts.open(partnership, security), formData, errors));
   }
 
-  private Response show(int status, OpenDraft draft, String at, List<FieldError> errors) {
+  private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> errors) {
+    String at = formData.text("at");
     EditablePolicy policy =
         draft
             .read()
             .text()
             .filter(editablePolicy -> !at.isEmpty() && editablePolicy.layout().has(at))
             .orElseThrow(NotFoundException::new);
-    PolicySectionRemoval out = PolicySectionRemoval.of(policy, at);
+    StepBypass bypass = StepBypass.of(policy, at);
+    PolicySectionRemoval out = PolicySectionRemoval.of(bypass.policy(), at);
     SectionRemovalPage page =
         new SectionRemovalPage(
             draft.url() + "/removal",
-            PolicySectionPageFactory.chapterUrl(draft, at),
+            draft.returnUrl(formData).orElse(PolicySectionPageFactory.chapterUrl(draft, at)),
+            draft.returnUrl(formData).map(draft::returnValue).orElse(""),
+            bypass.relinked(),
             at,
             draft.revisionToken(draft.draft().draft().revision()),
             policy.breadcrumb(EditablePolicy.parentPath(at)),
             policy.describe(at),
             out.named().stream().map(error -> referenceLink(draft, error)).toList(),
-            dependentCases(draft, at),
+            Stream.concat(dependentCases(draft, at).stream(), casesAtStep(draft, at)).toList(),
             meetings(draft, at),
             out.kept(),
             out.notes(),
@@ -140,5 +152,25 @@ public class SectionRemovalController {
                     cases + Urls.encode(row.reference())))
         .distinct() // A step may have several deadlines.
         .toList();
+  }
+
+  private Stream<Link> casesAtStep(OpenDraft draft, String at) {
+    String step = EditablePolicy.lastSegment(at);
+    String partnershipId = draft.caller().who().partnership().value();
+    return draft.base().framework().stream()
+        .flatMap(framework -> framework.pathways().stream())
+        .filter(
+            review ->
+                review.step(step).isPresent()
+                    && at.equals(PathwayGraph.stepsPath(review) + "." + step))
+        .flatMap(
+            review ->
+                casework.lists().tasksAtStep(draft.caller().who(), review.id(), step).stream())
+        .map(
+            task ->
+                Link.to(
+                    "Case " + task.reference() + ": " + task.row().name(),
+                    Urls.of("p", partnershipId, "cases", task.reference())))
+        .distinct();
   }
 }

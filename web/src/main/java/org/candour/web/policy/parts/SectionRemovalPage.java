@@ -7,6 +7,8 @@ import org.candour.web.form.ErrorSummary;
 /**
  * View model of the consequences of removing a section.
  *
+ * @param returnTo the page to show afterwards; empty for the list of changes
+ * @param relinked the steps that will wait for its prerequisites instead of for it
  * @param named the places that still refer to it
  * @param waiting the tasks in open cases that it is responsible for
  * @param meetings its scheduled meetings
@@ -17,6 +19,8 @@ import org.candour.web.form.ErrorSummary;
 public record SectionRemovalPage(
     String action,
     String back,
+    String returnTo,
+    List<String> relinked,
     String at,
     String seen,
     String about,

@@ -1,0 +1,393 @@
+package org.candour.config.builder;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.config.builder.Entries.RowKey;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.PolicyIdGenerator;
+import org.candour.domain.rule.Sentence;
+
+/** Adds or changes a panel or group: its members, chair, quorum, voting and meetings. */
+final class PanelForm extends BuilderForm {
+  static final String NOT_SET = "not set";
+
+  /** The settings that every panel must state, even if only as "not set". */
+  static final List<String> SETTINGS = List.of("chair", "quorum", "decides by");
+
+  private static final String LIST = "member";
+  private static final String NEW_ROLE = "new role";
+  private static final String CASTING = "majority with a casting vote";
+  private static final List<PolicyFormOption> WAYS =
+      Input.optionsOf(
+          NOT_SET,
+          "Not set",
+          "agreement of all present",
+          "Agreement of all members present",
+          "majority of those voting",
+          "A majority of those voting",
+          CASTING,
+          "A majority of those voting, and the chair has a casting vote",
+          "majority of those present",
+          "A majority of those present",
+          "majority of the membership",
+          "A majority of all members",
+          "all members in favour",
+          "All members must be in favour");
+  private static final List<PolicyFormOption> FREQUENCIES =
+      Input.optionsOf(
+          "", "When needed",
+          "1 in month", "At least once a month",
+          "1 in 2 months", "At least once every 2 months",
+          "1 in quarter", "At least once a quarter",
+          "3 in year", "At least 3 times a year",
+          "2 in year", "At least twice a year",
+          "1 in year", "At least once a year",
+          "every 2 weeks", "Every 2 weeks",
+          "every 4 weeks", "Every 4 weeks",
+          "every 6 weeks", "Every 6 weeks",
+          "every 8 weeks", "Every 8 weeks");
+
+  private final String id;
+  private final Node panel;
+  private final SourceInputs source;
+  private final QuorumInputs quorum;
+
+  PanelForm(EditablePolicy policy, String id) {
+    super(policy);
+    this.id = id;
+    this.panel = root.get("bodies").get(id);
+    this.source = new SourceInputs(policy);
+    this.quorum = new QuorumInputs(policy, root, panel);
+  }
+
+  static String sentence(String name) {
+    return "The partnership has a panel or group called “" + name + "”.";
+  }
+
+  @Override
+  public String title() {
+    return id.isEmpty() ? "Add a panel or group" : panel.text("name");
+  }
+
+  @Override
+  void fill(FormValues values) {
+    values.put("name", panel.text("name"));
+    for (String key : panel.get("seats").keys()) {
+      Node seat = panel.get("seats").get(key);
+      RowKey row = Entries.row(LIST, key);
+      List<String> from =
+          Stream.concat(seat.texts("agency").stream(), seat.texts("held by").stream()).toList();
+      values.put(row.field("name"), seat.text("name"));
+      values.put(row.field("from"), from.size() > 1 ? Input.KEEP : String.join("", from));
+      values.put(row.field("places"), seat.text("places"));
+      values.tick(
+          row.field("deputy"),
+          seat.text("deputy").equals("yes") || seat.text("named deputy").equals("yes"));
+      values.tick(
+          row.field("adviser"),
+          seat.text("votes").equals("no") && seat.text("counts").equals("no"));
+    }
+    values.put("chair", current("chair", "post"));
+    values.put("vice", panel.get("chair").text("vice"));
+    values.put(
+        "voting",
+        panel.get("decides by").has("casting vote") ? CASTING : current("decides by", "way"));
+    values.put("frequency", frequency());
+    quorum.fill(values);
+  }
+
+  private String current(String setting, String key) {
+    if (panel.isMapping(setting)) {
+      return panel.get(setting).has(key) ? panel.get(setting).text(key) : Input.KEEP;
+    }
+    return panel.has(setting) ? panel.text(setting) : NOT_SET;
+  }
+
+  private String frequency() {
+    List<Object> all = panel.items("meetings");
+    if (all.isEmpty()) {
+      return "";
+    }
+    Node first = Node.of(all.get(0));
+    String value =
+        first.has("every")
+            ? "every " + first.text("every")
+            : first.text("at least") + " in " + first.text("in each");
+    return all.size() == 1 && FREQUENCIES.stream().anyMatch(option -> option.value().equals(value))
+        ? value
+        : Input.KEEP;
+  }
+
+  private List<RowKey> rows(Entries entries) {
+    return entries.rows(LIST, panel.get("seats").keys(), id.isEmpty() ? 6 : 2);
+  }
+
+  @Override
+  List<InputGroup> groups(Entries entries) {
+    List<InputGroup.Row> members = new ArrayList<>();
+    List<PolicyFormOption> from =
+        Input.withFirst("", "Any organisation", options("", "agencies", "posts"));
+    for (RowKey row : rows(entries)) {
+      List<Input> inputs =
+          new ArrayList<>(
+              List.of(
+                  Input.text(row.field("name"), "Position"),
+                  Input.select(row.field("from"), "Organisation or role", from),
+                  Input.text(row.field("places"), "Places, if more than 1"),
+                  Input.check(row.field("deputy"), "Can send a deputy"),
+                  Input.check(row.field("adviser"), "Adviser: no vote, not in the quorum")));
+      if (!row.isNew()) {
+        inputs.add(Input.check(row.field("remove"), "Remove"));
+      }
+      members.add(
+          new InputGroup.Row(
+              "Member " + (members.size() + 1),
+              inputs,
+              "",
+              row.isNew() ? "" : "bodies." + id + ".seats." + row.id()));
+    }
+    List<PolicyFormOption> roles =
+        Input.withFirst(NEW_ROLE, "A role that is not listed", options("", "posts"));
+    return List.of(
+        InputGroup.of("about", "Name", List.of(Input.text("name", "Name of the panel or group"))),
+        new InputGroup(
+            "members",
+            "Members",
+            "List positions, such as “Designated nurse”. You appoint people to them once the policy is approved.",
+            members,
+            "Add more members",
+            List.of()),
+        InputGroup.of(
+            "chair",
+            "Chair",
+            List.of(
+                Input.select("chair", "Who chairs?", Input.withFirst(NOT_SET, "Not set", roles)),
+                Input.text("chair-new", "Name of the chair’s role"),
+                Input.select(
+                    "vice", "Who chairs in their absence?", Input.withFirst("", "Not set", roles)),
+                Input.text("vice-new", "Name of the vice chair’s role"))),
+        InputGroup.of("quorum", "Quorum", quorum.inputs()),
+        InputGroup.of(
+            "meetings",
+            "Voting and meetings",
+            List.of(
+                Input.select("voting", "How does it decide?", WAYS),
+                Input.select("frequency", "How often does it meet?", FREQUENCIES))),
+        source.group(id.isEmpty() ? "refuse" : ""));
+  }
+
+  @Override
+  String apply(Entries entries, PolicyDocument document) {
+    String name =
+        entries.name("name", "Enter the name of the panel or group", Parties.namesExcept(root, id));
+    String panelId = id.isEmpty() ? document.add("bodies", name, Node.empty()) : id;
+    Node changed = document.open("bodies").open(panelId).set("name", name);
+    if (id.isEmpty()) {
+      source.defineMainRule(entries, document, changed, sentence(name), "refuse");
+    } else {
+      PolicyDocument.reword(changed, sentence(panel.text("name")), sentence(name));
+    }
+    applyMembers(entries, changed);
+    SETTINGS.stream().filter(key -> !changed.has(key)).forEach(key -> changed.set(key, NOT_SET));
+    if (entries.changed("chair", "vice")) {
+      applyChair(entries, document, changed);
+    }
+    quorum.apply(entries, document, changed);
+    if (entries.changed("voting")) {
+      applyVoting(entries, document, changed);
+    }
+    if (entries.changed("frequency")) {
+      applyFrequency(entries, document, changed);
+    }
+    return "bodies." + panelId;
+  }
+
+  private void applyMembers(Entries entries, Node changed) {
+    List<String> names = new ArrayList<>();
+    Set<String> taken = new HashSet<>(panel.get("seats").keys());
+    List<RowKey> rows = rows(entries);
+    for (RowKey row : rows) {
+      if (entries.ticked(row.field("remove"))) {
+        changed.get("seats").remove(List.of(row.id()));
+      } else if (!entries.isBlank(row, "name", "from", "places")) {
+        String from = entries.text(row.field("from"));
+        boolean unnamed =
+            row.isNew() && entries.text(row.field("name")).isEmpty() && !from.isEmpty();
+        String name =
+            unnamed
+                ? Sentence.capitalise(policy.lexicon().displayName(from).orElse(from))
+                : entries.name(row.field("name"), "Enter the member’s position", names);
+        String seatId = row.isNew() ? PolicyIdGenerator.of(name, taken) : row.id();
+        names.add(name);
+        taken.add(seatId);
+        applyMember(entries, row, changed.open("seats").open(seatId).set("name", name));
+      }
+    }
+    if (names.isEmpty() && (id.isEmpty() || !panel.get("seats").keys().isEmpty())) {
+      entries.reject(rows.get(0).field("name"), "Enter at least one member");
+    }
+  }
+
+  private void applyMember(Entries entries, RowKey row, Node seat) {
+    if (entries.changed(row.field("from"))) {
+      String from = entries.text(row.field("from"));
+      boolean role = root.get("posts").has(from);
+      seat.set("agency", role ? "" : from).set("held by", role ? from : "");
+    }
+    if (entries.changed(row.field("places"))) {
+      seat.set(
+          "places",
+          entries.text(row.field("places")).isEmpty()
+              ? ""
+              : entries.count(row.field("places"), 99));
+    }
+    if (entries.changed(row.field("deputy"))) {
+      seat.set("deputy", entries.ticked(row.field("deputy")) ? "yes" : "").set("named deputy", "");
+    }
+    if (entries.changed(row.field("adviser"))) {
+      String counted = entries.ticked(row.field("adviser")) ? "no" : "";
+      seat.set("votes", counted).set("counts", counted);
+    }
+  }
+
+  /**
+   * Returns a setting's mapping under its existing rule, or under a new one if it was not set.
+   *
+   * @param sentence writes the rule from the entries
+   */
+  static Node setting(
+      SourceInputs source,
+      Entries entries,
+      PolicyDocument document,
+      Node panel,
+      String key,
+      Function<Entries, String> sentence) {
+    Node setting = panel.open(key);
+    if (setting.has("rule")) {
+      PolicyDocument.reword(setting, sentence.apply(entries.initial()), sentence.apply(entries));
+    } else {
+      source.defineRule(
+          entries,
+          document,
+          setting,
+          sentence.apply(entries),
+          key.equals("meetings") ? "remind" : "refuse");
+    }
+    return setting;
+  }
+
+  private void applyChair(Entries entries, PolicyDocument document, Node changed) {
+    if (entries.required("chair", "Select who chairs").equals(NOT_SET)) {
+      if (entries.changed("vice") && !entries.text("vice").isEmpty()) {
+        entries.reject(
+            "chair", "Select who chairs, or do not select anyone to chair in their absence");
+      }
+      changed.set("chair", NOT_SET);
+      return;
+    }
+    Node chair = setting(source, entries, document, changed, "chair", this::chairSentence);
+    if (!entries.is("chair", Input.KEEP)) {
+      chair.remove(
+          List.of(
+              "one of",
+              "for",
+              "since",
+              "ends",
+              "rotates",
+              "every",
+              "interest passes it on",
+              "by case",
+              "otherwise"));
+      chair.set("post", role(entries, document, "chair"));
+    }
+    chair.set("vice", role(entries, document, "vice"));
+  }
+
+  private String role(Entries entries, PolicyDocument document, String field) {
+    return entries.is(field, NEW_ROLE)
+        ? Parties.add(entries, document, source, field + "-new", "posts")
+        : entries.text(field);
+  }
+
+  private String chairSentence(Entries entries) {
+    String role =
+        entries.is("chair", NEW_ROLE)
+            ? entries.text("chair-new")
+            : label(options("", "posts"), entries.text("chair"));
+    return "The " + role + " chairs the " + entries.text("name") + ".";
+  }
+
+  private void applyVoting(Entries entries, PolicyDocument document, Node changed) {
+    String way = entries.required("voting", "Select how it decides");
+    if (way.equals(NOT_SET)) {
+      changed.set("decides by", NOT_SET);
+      return;
+    }
+    Node voting =
+        setting(
+            source,
+            entries,
+            document,
+            changed,
+            "decides by",
+            from ->
+                "How the "
+                    + from.text("name")
+                    + " decides: "
+                    + Sentence.uncapitalise(label(WAYS, from.text("voting")))
+                    + ".");
+    voting.remove(List.of("hurdles", "weights", "share is", "casting vote"));
+    voting.set("way", way.equals(CASTING) ? "majority of those voting" : way);
+    if (way.equals(CASTING)) {
+      voting.open("casting vote").set("by", "a second vote");
+    }
+  }
+
+  private void applyFrequency(Entries entries, PolicyDocument document, Node changed) {
+    String frequency = entries.text("frequency");
+    if (frequency.isEmpty()) {
+      changed.remove(List.of("meetings"));
+      return;
+    }
+    changed.items("meetings").stream()
+        .findFirst()
+        .ifPresent(first -> changed.set("meetings", first));
+    Node meetings =
+        setting(
+            source,
+            entries,
+            document,
+            changed,
+            "meetings",
+            from ->
+                "The "
+                    + from.text("name")
+                    + " meets "
+                    + Sentence.uncapitalise(label(FREQUENCIES, from.text("frequency")))
+                    + ".");
+    meetings.remove(
+        List.of(
+            "within",
+            "after",
+            "every",
+            "from the last time",
+            "while live",
+            "in",
+            "at least",
+            "usually in",
+            "in any",
+            "in each",
+            "beginning in"));
+    if (frequency.startsWith("every ")) {
+      meetings.set("every", frequency.substring("every ".length()));
+    } else {
+      String[] parts = frequency.split(" in ", -1);
+      meetings.set("at least", parts[0]).set("in each", parts[1]);
+    }
+  }
+}

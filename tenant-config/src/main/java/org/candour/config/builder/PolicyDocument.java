@@ -1,0 +1,114 @@
+package org.candour.config.builder;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.edit.BatchEditor;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.IdNamespaces;
+import org.candour.config.form.PolicyIdGenerator;
+import org.candour.config.form.RuleDefaults;
+
+/**
+ * A working copy of a policy, which turns the changes made to it into minimal edits of the text.
+ */
+final class PolicyDocument {
+  static final List<String> RULE_KEYS =
+      List.of("rule", "says", "cites", "level", "assumed", "set aside by");
+
+  private final EditablePolicy original;
+  private final Node root;
+  private final Set<String> newIds = new HashSet<>();
+  private final List<String> ruleIds;
+  private final Map<String, String> placements = new LinkedHashMap<>();
+
+  PolicyDocument(EditablePolicy original) {
+    this.original = original;
+    this.root = Node.copyOf(original.lexicon().root());
+    this.ruleIds = new ArrayList<>(original.rules());
+  }
+
+  Node root() {
+    return root;
+  }
+
+  /** Returns the mapping at a path, adding it if necessary. */
+  Node open(String path) {
+    Node node = root;
+    for (String key : path.split("\\.", -1)) {
+      node = node.open(key);
+    }
+    return node;
+  }
+
+  /** Adds a named entry to a collection and returns its generated id. */
+  String add(String collection, String name, Object value) {
+    Set<String> taken = new HashSet<>(IdNamespaces.taken(original, collection));
+    taken.addAll(newIds);
+    taken.add("referral");
+    if (collection.endsWith(".asks")) { // Deadlines and reports name a question without its step.
+      root.descendants().forEach(node -> taken.addAll(node.get("asks").keys()));
+    }
+    String id = PolicyIdGenerator.of(name, taken);
+    newIds.add(id);
+    open(collection).set(id, value);
+    return id;
+  }
+
+  /** Defines a new rule of the partnership's own in a section. */
+  void defineRule(Node section, String says, String cites, String level) {
+    String id = PolicyIdGenerator.rule(RuleDefaults.OWN_SERIES, ruleIds);
+    ruleIds.add(id);
+    section.set("rule", id).set("says", says).set("cites", cites).set("level", level);
+  }
+
+  /** Updates a rule's wording if it is still the one that the editor proposed. */
+  static void reword(Node section, String proposedBefore, String proposedNow) {
+    if (section.text("says").equals(proposedBefore)) {
+      section.set("says", proposedNow);
+    }
+  }
+
+  /** Writes a new entry above a sibling, because cases list steps in document order. */
+  void placeAbove(String path, String sibling) {
+    placements.put(path, sibling);
+  }
+
+  /** Returns the text of the policy with the changes. */
+  String text() {
+    keepRulesInUse();
+    List<YamlEdit> edits = YamlEdits.between("", original.lexicon().root(), root.entries());
+    String text = BatchEditor.apply(original.layout(), edits);
+    for (Map.Entry<String, String> placement : placements.entrySet()) {
+      text = YamlEdits.moveAbove(text, placement.getKey(), placement.getValue());
+    }
+    return text;
+  }
+
+  /** Moves a rule under {@code rules} if its definition was removed but it is still referred to. */
+  private void keepRulesInUse() {
+    Set<String> missing = new HashSet<>();
+    root.descendants()
+        .forEach(
+            node ->
+                Stream.of("rule", "also carries", "reason")
+                    .forEach(key -> missing.addAll(node.texts(key))));
+    root.descendants()
+        .filter(node -> node.has("says"))
+        .forEach(node -> missing.remove(node.text("rule")));
+    List<Object> rules = new ArrayList<>(root.items("rules"));
+    for (Node section : Node.copyOf(original.lexicon().root()).descendants().toList()) {
+      if (section.has("says") && missing.remove(section.text("rule"))) {
+        section.entries().keySet().retainAll(RULE_KEYS);
+        rules.add(section.entries());
+        root.set("rules", rules);
+      }
+    }
+  }
+}

@@ -1,0 +1,340 @@
+package org.candour.config.builder;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.candour.config.builder.Entries.RowKey;
+import org.candour.config.builder.Input.Widget;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.NameValidator;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.PolicyIdGenerator;
+import org.candour.config.form.RuleDefaults;
+
+/** Builds the form of a referral or step: its questions, their order and which are required. */
+final class QuestionsForm extends BuilderForm {
+  private static final String LIST = "question";
+  private static final String DETAIL = "detail";
+  private static final String CHOICE = "one of";
+  private static final String GROUP = "repeats";
+  private static final List<String> TYPE_KEYS =
+      List.of(
+          "takes",
+          CHOICE,
+          GROUP,
+          "up to",
+          "or none",
+          "more than yes or no",
+          "columns",
+          "prefill",
+          "must be");
+
+  private final String path;
+  private final Node form;
+  private final Node asks;
+
+  /** Creates the builder for the referral or step at a path. */
+  QuestionsForm(EditablePolicy policy, String path) {
+    super(policy);
+    this.path = path;
+    this.form = root.at(path);
+    this.asks = form.get("asks");
+  }
+
+  /** Makes a question required, which in the policy means giving it a rule. */
+  static void require(
+      EditablePolicy policy, Entries entries, PolicyDocument document, Node question, String name) {
+    new SourceInputs(policy)
+        .defineRule(entries, document, question, RuleDefaults.mustAnswer(name), "refuse");
+  }
+
+  private boolean isReferral() {
+    return path.matches("reviews\\.[^.]+\\.referral");
+  }
+
+  private boolean asksForDetails() {
+    return isReferral() && !root.at(EditablePolicy.parentPath(path)).text("matter").equals("yes");
+  }
+
+  /** Returns the ids of the case details that the referral asks for, in the order it shows them. */
+  private List<String> details() {
+    return root.get("facts").keys().stream().filter(form.texts("facts")::contains).toList();
+  }
+
+  private List<String> questions() {
+    return asks.keys().stream().filter(id -> !form.texts("facts").contains(id)).toList();
+  }
+
+  private boolean isDetail(String id) {
+    return root.get("facts").has(id) && !asks.get(id).has("name");
+  }
+
+  @Override
+  public String title() {
+    return isReferral()
+        ? "Referral form"
+        : "Form for “"
+            + new StepOrder(root.at(EditablePolicy.parentPath(path)))
+                .name(EditablePolicy.lastSegment(path))
+            + "”";
+  }
+
+  @Override
+  void fill(FormValues values) {
+    details()
+        .forEach(
+            id -> values.tick(Entries.row(DETAIL, id).field("required"), asks.get(id).has("rule")));
+    values.tick("details-required", true);
+    for (String id : questions()) {
+      Node question = asks.get(id);
+      Node answers = question.get(CHOICE);
+      RowKey row = Entries.row(LIST, id);
+      values.put(row.field("name"), question.text("name"));
+      values.put(row.field("hint"), question.text("hint"));
+      values.put(
+          row.field("type"),
+          question.has(CHOICE)
+              ? CHOICE
+              : question.has(GROUP) ? Input.KEEP : question.text("takes"));
+      values.put(row.field("answers"), String.join("\n", answers.namesExcept("")));
+      values.tick(row.field("required"), question.has("rule"));
+    }
+  }
+
+  private List<PolicyFormOption> types() {
+    List<PolicyFormOption> types =
+        Input.optionsOf(
+            "text",
+            "Text",
+            "short text",
+            "One line of text",
+            "yes or no",
+            "Yes or no",
+            CHOICE,
+            "One of several answers",
+            "date",
+            "Date",
+            "date and time",
+            "Date and time",
+            "number",
+            "Number",
+            "money",
+            "Amount of money",
+            "person",
+            "A person’s name",
+            "web address",
+            "Web address");
+    if (!isReferral()) {
+      types.addAll(Input.optionsOf("document", "Document", "chronology", "Chronology"));
+    }
+    return types;
+  }
+
+  private List<RowKey> rows(Entries entries) {
+    return entries.rows(LIST, questions(), questions().isEmpty() ? 5 : 3);
+  }
+
+  @Override
+  List<InputGroup> groups(Entries entries) {
+    List<InputGroup> groups = new ArrayList<>();
+    if (asksForDetails()) {
+      groups.add(detailsGroup());
+    }
+    List<InputGroup.Row> rows = new ArrayList<>();
+    for (RowKey row : rows(entries)) {
+      String title = "Question " + (rows.size() + 1);
+      List<Input> inputs = new ArrayList<>();
+      if (isDetail(row.id())) {
+        title += ": " + root.get("facts").nameOf(row.id());
+      } else {
+        inputs.add(Input.text(row.field("name"), "Question"));
+        inputs.add(Input.select(row.field("type"), "Type of answer", types()));
+        inputs.add(Input.text(row.field("hint"), "Hint (optional)"));
+        inputs.add(
+            Input.of(Widget.LINES, row.field("answers"), "Possible answers, one on each line"));
+      }
+      inputs.add(Input.check(row.field("required"), "Must be answered"));
+      if (!row.isNew()) {
+        inputs.add(Input.check(row.field("remove"), "Remove"));
+      }
+      rows.add(
+          new InputGroup.Row(
+              title, inputs, row.id(), row.isNew() ? "" : path + ".asks." + row.id()));
+    }
+    groups.add(new InputGroup("questions", "Questions", "", rows, "Add more questions", List.of()));
+    groups.add(new SourceInputs(policy).group(""));
+    return groups;
+  }
+
+  private InputGroup detailsGroup() {
+    List<InputGroup.Row> rows = new ArrayList<>();
+    for (String id : details()) {
+      RowKey row = Entries.row(DETAIL, id);
+      rows.add(
+          new InputGroup.Row(
+              root.get("facts").nameOf(id),
+              List.of(
+                  Input.check(row.field("required"), "Must be answered"),
+                  Input.check(row.field("remove"), "Remove")),
+              "",
+              ""));
+    }
+    List<PolicyFormOption> others =
+        options(path, "facts").stream()
+            .filter(fact -> !details().contains(fact.value()) && !asks.has(fact.value()))
+            .toList();
+    return new InputGroup(
+        "details",
+        "Case details",
+        "Case details are shared by every type of review, and are asked for first.",
+        rows,
+        "",
+        others.isEmpty()
+            ? List.of()
+            : List.of(
+                Input.of(Widget.BOXES, "details", "Ask for more case details", others),
+                Input.check("details-required", "The details that I am adding must be answered")));
+  }
+
+  @Override
+  String apply(Entries entries, PolicyDocument document) {
+    Node changed = document.open(path);
+    if (asksForDetails()) {
+      applyDetails(entries, document, changed);
+    }
+    List<String> names = new ArrayList<>();
+    for (RowKey row : rows(entries)) {
+      if (entries.ticked(row.field("remove"))) {
+        changed.get("asks").remove(List.of(row.id()));
+      } else if (isDetail(row.id())) {
+        applyRequired(
+            entries,
+            document,
+            row,
+            changed.open("asks").open(row.id()),
+            root.get("facts").nameOf(row.id()));
+      } else if (!entries.isBlank(row, "name", "hint", "answers")) {
+        String name = entries.name(row.field("name"), "Enter the question", names);
+        names.add(name);
+        String id = row.isNew() ? document.add(path + ".asks", name, Node.empty()) : row.id();
+        applyQuestion(entries, document, row, changed.open("asks").open(id));
+      }
+    }
+    move(entries, changed.get("asks"));
+    if (changed.get("asks").keys().isEmpty()) {
+      changed.remove(List.of("asks"));
+    }
+    return path + ".asks";
+  }
+
+  private void applyDetails(Entries entries, PolicyDocument document, Node changed) {
+    List<String> facts = new ArrayList<>(form.texts("facts"));
+    for (String id : details()) {
+      RowKey row = Entries.row(DETAIL, id);
+      if (entries.ticked(row.field("remove"))) {
+        facts.remove(id);
+        changed.get("asks").remove(List.of(id));
+      } else if (entries.changed(row.field("required"))) {
+        Node question = changed.open("asks").open(id);
+        applyRequired(entries, document, row, question, root.get("facts").nameOf(id));
+        if (question.keys().isEmpty()) {
+          changed.get("asks").remove(List.of(id));
+        }
+      }
+    }
+    for (String id : entries.all("details")) {
+      facts.add(id);
+      if (entries.ticked("details-required")) {
+        require(
+            policy, entries, document, changed.open("asks").open(id), root.get("facts").nameOf(id));
+      }
+    }
+    if (!facts.equals(form.texts("facts"))) {
+      changed.set("facts", facts);
+    }
+  }
+
+  private void applyQuestion(Entries entries, PolicyDocument document, RowKey row, Node question) {
+    String name = entries.text(row.field("name"));
+    if (entries.changed(row.field("name"))) {
+      PolicyDocument.reword(
+          question, RuleDefaults.mustAnswer(question.text("name")), RuleDefaults.mustAnswer(name));
+      question.set("name", name);
+    }
+    if (entries.changed(row.field("hint"))) {
+      question.set("hint", entries.sentence(row.field("hint")));
+    }
+    String type = entries.text(row.field("type"));
+    if (row.isNew() && type.isEmpty()) {
+      type = entries.lines(row.field("answers")).isEmpty() ? "text" : CHOICE;
+    }
+    if (row.isNew() || entries.changed(row.field("type"))) {
+      question.remove(TYPE_KEYS);
+      if (type.isEmpty()) {
+        entries.reject(row.field("type"), "Select the type of answer");
+      }
+      question.set("takes", type.equals(CHOICE) ? "" : type);
+    }
+    if (type.equals(CHOICE) && (!question.has(CHOICE) || entries.changed(row.field("answers")))) {
+      question.set(CHOICE, answers(entries, row.field("answers"), question.get(CHOICE)));
+    }
+    applyRequired(entries, document, row, question, name);
+  }
+
+  /** An answer keeps its id if its wording is unchanged or it is reworded in the same position. */
+  private static Node answers(Entries entries, String field, Node before) {
+    List<String> lines = entries.lines(field);
+    if (lines.size() < 2) {
+      entries.reject(field, "Enter at least 2 possible answers, one on each line");
+    }
+    List<String> oldIds = before.keys();
+    List<String> oldLines = before.namesExcept("");
+    Set<String> taken = new HashSet<>(oldIds);
+    Node answers = Node.empty();
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      NameValidator.problem(line, lines.subList(0, i))
+          .ifPresent(problem -> entries.reject(field, problem));
+      boolean reworded = lines.size() == oldLines.size() && !lines.contains(oldLines.get(i));
+      int old = oldLines.contains(line) ? oldLines.indexOf(line) : reworded ? i : -1;
+      String id = old < 0 ? PolicyIdGenerator.of(line, taken) : oldIds.get(old);
+      taken.add(id);
+      answers.set(id, line);
+    }
+    return answers;
+  }
+
+  private void applyRequired(
+      Entries entries, PolicyDocument document, RowKey row, Node question, String name) {
+    if (!entries.changed(row.field("required"))) {
+      return;
+    }
+    if (entries.ticked(row.field("required"))) {
+      require(policy, entries, document, question, name);
+    } else {
+      question.remove(PolicyDocument.RULE_KEYS);
+      question.remove(List.of("also carries", "must be", "unless answered", "newly required"));
+    }
+  }
+
+  private void move(Entries entries, Node changed) {
+    boolean up = !entries.text(MOVE_UP).isEmpty();
+    List<String> order = new ArrayList<>(changed.keys());
+    List<String> movable =
+        order.stream()
+            .filter(id -> !form.texts("facts").contains(id) && !entries.all("details").contains(id))
+            .toList();
+    int from = movable.indexOf(entries.text(up ? MOVE_UP : MOVE_DOWN));
+    int to = from + (up ? -1 : 1);
+    if (from >= 0 && to >= 0 && to < movable.size()) {
+      Collections.swap(order, order.indexOf(movable.get(from)), order.indexOf(movable.get(to)));
+      Map<String, Object> before = new HashMap<>(changed.entries());
+      changed.entries().clear();
+      order.forEach(id -> changed.entries().put(id, before.getOrDefault(id, Map.of())));
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package org.candour.config.builder;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.NewSourceDocument;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.config.form.RuleDefaults;
+import org.candour.config.form.RuleForm;
+import org.candour.domain.rule.Sentence;
+
+/** The last part of a builder form: the source that new rules cite. Every field has a default. */
+record SourceInputs(EditablePolicy policy) {
+  private static final List<PolicyFormOption> LEVELS =
+      Input.withFirst("", "Use the usual setting", RuleDefaults.LEVELS);
+
+  void fill(FormValues values) {
+    RuleDefaults.source(policy, "").forEach(values::putAll);
+  }
+
+  /**
+   * Returns the controls.
+   *
+   * @param usual what normally happens if a new item's rule is not followed; empty if the form adds
+   *     no main rule, and so does not ask for its wording
+   */
+  InputGroup group(String usual) {
+    List<Input> inputs = new ArrayList<>();
+    if (!usual.isEmpty()) {
+      inputs.add(
+          Input.text(RuleForm.SAYS, "What does your document say? (optional)")
+              .withHint("Leave this empty to use a sentence written from your answers."));
+    }
+    List<PolicyFormOption> documents = new ArrayList<>(policy.documents());
+    documents.addAll(Input.optionsOf(NewSourceDocument.OWN, "Another document, not listed here"));
+    inputs.add(Input.select(RuleForm.DOCUMENT, "Which document?", documents));
+    inputs.add(Input.text(NewSourceDocument.NAME, "Name of the document"));
+    inputs.add(Input.text(RuleForm.SECTION, "Which section? (optional)"));
+    if (!usual.isEmpty()) {
+      inputs.add(
+          Input.select(RuleForm.LEVEL, "What happens if the rule is not followed?", LEVELS)
+              .withHint(
+                  "The usual setting is: "
+                      + Sentence.uncapitalise(BuilderForm.label(LEVELS, usual))
+                      + "."));
+    }
+    return new InputGroup(
+        "source",
+        "Source",
+        usual.isEmpty() ? "Any rule that you add here will cite this document." : "",
+        List.of(),
+        "",
+        inputs);
+  }
+
+  /** Defines a new item's main rule, with the user's wording and enforcement if they gave any. */
+  void defineMainRule(
+      Entries entries, PolicyDocument document, Node section, String proposed, String usual) {
+    String says = entries.sentence(RuleForm.SAYS);
+    String level = entries.text(RuleForm.LEVEL);
+    defineRule(
+        entries,
+        document,
+        section,
+        says.isEmpty() ? proposed : says,
+        level.isEmpty() ? usual : level);
+  }
+
+  void defineRule(
+      Entries entries, PolicyDocument document, Node section, String says, String level) {
+    NewSourceDocument added = new NewSourceDocument(policy, entries.submission());
+    added.validate().forEach(error -> entries.reject(error.name(), error.says()));
+    entries.required(RuleForm.DOCUMENT, "Select the source document");
+    String key = added.withDocumentKey().text(RuleForm.DOCUMENT);
+    Node documents = document.open("documents");
+    if (!documents.has(key)) {
+      documents.set(key, entries.text(NewSourceDocument.NAME));
+    }
+    String part = entries.sentence(RuleForm.SECTION);
+    document.defineRule(section, says, part.isEmpty() ? key : key + ", " + part, level);
+  }
+}

@@ -1,0 +1,168 @@
+package org.candour.config.builder;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.form.PolicyFormOption;
+
+/**
+ * The order of the steps in a review type. A link is written as a step id, or as {@code
+ * step=outcome} if that outcome is needed.
+ */
+record StepOrder(Node steps) {
+  static final String AFTER = "after";
+  static final String AFTER_ONE_OF = "after one of";
+
+  /** Returns the links under one of a step's keys. */
+  static List<String> links(Node step, String key) {
+    List<String> links = new ArrayList<>();
+    for (Object item : step.items(key)) {
+      if (item instanceof String id) {
+        links.add(id);
+      }
+      Node outcomes = Node.of(item);
+      outcomes
+          .keys()
+          .forEach(id -> outcomes.texts(id).forEach(outcome -> links.add(id + "=" + outcome)));
+    }
+    return links;
+  }
+
+  /** Writes links under one of a step's keys. Particular outcomes override "any outcome". */
+  static void setLinks(Node step, String key, Collection<String> links) {
+    List<Object> items = new ArrayList<>();
+    for (String id : links.stream().map(StepOrder::stepOf).distinct().toList()) {
+      List<String> outcomes = outcomesOf(id, links);
+      items.add(outcomes.isEmpty() ? id : Map.of(id, outcomes));
+    }
+    step.set(key, items);
+  }
+
+  static String stepOf(String link) {
+    return link.split("=", -1)[0];
+  }
+
+  private static List<String> outcomesOf(String id, Collection<String> links) {
+    return links.stream()
+        .filter(link -> link.startsWith(id + "="))
+        .map(link -> link.substring(id.length() + 1))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the name by which the diagram shows a step. */
+  String name(String id) {
+    return steps.get(id).has("task") ? steps.get(id).text("task") : steps.nameOf(id);
+  }
+
+  /** Returns every step except one. */
+  List<PolicyFormOption> stepsExcept(String except) {
+    return steps.keys().stream()
+        .filter(id -> !id.equals(except))
+        .map(id -> new PolicyFormOption(id, name(id), "Steps"))
+        .toList();
+  }
+
+  /** Returns every link that a step could have. */
+  List<PolicyFormOption> linksFor(String step) {
+    List<PolicyFormOption> options = new ArrayList<>();
+    for (PolicyFormOption other : stepsExcept(step)) {
+      Node outcomes = outcomes(other.value());
+      options.addAll(
+          Input.optionsOf(
+              other.value(), other.label() + (outcomes.keys().isEmpty() ? "" : ": any outcome")));
+      outcomes
+          .keys()
+          .forEach(
+              id ->
+                  options.addAll(
+                      Input.optionsOf(
+                          other.value() + "=" + id, other.label() + ": " + outcomes.nameOf(id))));
+    }
+    return options;
+  }
+
+  private Node outcomes(String id) {
+    Node step = steps.get(id);
+    return step.get(
+        step.has("options") ? "options" : step.has("outcomes") ? "outcomes" : "answers");
+  }
+
+  /** Returns whether a step waits for itself, directly or through other steps. */
+  boolean isInCycle(String id) {
+    Set<String> seen = new HashSet<>();
+    Deque<String> next = new ArrayDeque<>(List.of(id));
+    while (!next.isEmpty()) {
+      Node step = steps.get(next.remove());
+      Stream.concat(links(step, AFTER).stream(), step.texts("on").stream())
+          .map(StepOrder::stepOf)
+          .filter(seen::add)
+          .forEach(next::add);
+    }
+    return seen.contains(id);
+  }
+
+  /** Makes a step wait for a new one, in place of the links that the new step has taken over. */
+  void insertBefore(String later, String added) {
+    List<String> takenOver = links(steps.get(added), AFTER);
+    List<String> own = links(steps.get(later), AFTER);
+    List<String> links = new ArrayList<>(own);
+    links.removeIf(
+        link ->
+            takenOver.contains(link)
+                && Set.copyOf(outcomesOf(stepOf(link), own))
+                    .equals(Set.copyOf(outcomesOf(stepOf(link), takenOver))));
+    links.add(added);
+    setLinks(steps.get(later), AFTER, links);
+  }
+
+  /**
+   * Returns whether a step that has these links follows the end of the review directly, or through
+   * a step that is itself done after the end.
+   */
+  boolean followsClosure(List<String> links) {
+    return links.stream()
+        .anyMatch(
+            link -> {
+              String id = stepOf(link);
+              List<String> named = outcomesOf(id, links);
+              Node outcomes = outcomes(id);
+              return steps.get(id).text("even when closed").equals("yes")
+                  || (named.isEmpty() ? outcomes.keys() : named)
+                      .stream()
+                          .anyMatch(outcome -> outcomes.get(outcome).text("closes").equals("yes"));
+            });
+  }
+
+  /** Makes the steps that wait for one step wait for its prerequisites, and returns their ids. */
+  List<String> bypass(String removed) {
+    Node step = steps.get(removed);
+    List<String> inherited = new ArrayList<>(links(step, AFTER));
+    inherited.addAll(step.texts("on"));
+    List<String> alternatives = links(step, AFTER_ONE_OF);
+    List<String> changed = new ArrayList<>();
+    for (String id : steps.keys()) {
+      Node later = steps.get(id);
+      for (String key : List.of(AFTER, AFTER_ONE_OF)) {
+        List<String> links = new ArrayList<>(links(later, key));
+        if (!id.equals(removed) && links.removeIf(link -> stepOf(link).equals(removed))) {
+          inherited.stream().filter(link -> !stepOf(link).equals(id)).forEach(links::add);
+          if (key.equals(AFTER_ONE_OF)) {
+            links.addAll(alternatives);
+          } else if (!later.has(AFTER_ONE_OF)) {
+            setLinks(later, AFTER_ONE_OF, alternatives);
+          }
+          setLinks(later, key, links);
+          changed.add(id);
+        }
+      }
+    }
+    return changed.stream().distinct().toList();
+  }
+}

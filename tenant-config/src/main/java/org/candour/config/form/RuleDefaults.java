@@ -1,0 +1,139 @@
+package org.candour.config.form;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.UploadContext;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicyStatement;
+import org.candour.domain.rule.Sentence;
+
+/** The defaults for a new rule, so that an author need only enter the setting itself. */
+public final class RuleDefaults {
+  /** The numbering of a partnership's own rules where no neighbouring rule suggests another. */
+  public static final String OWN_SERIES = "LR-00";
+
+  /** The enforcement levels, with plain-language labels. */
+  public static final List<PolicyFormOption> LEVELS =
+      List.of(
+          new PolicyFormOption("refuse", "The action is refused", ""),
+          new PolicyFormOption(
+              "refuse unless a reason is given",
+              "The action is refused unless a reason is given",
+              ""),
+          new PolicyFormOption("warn", "The action is allowed but flagged", ""),
+          new PolicyFormOption("remind", "Reminders are sent", ""),
+          new PolicyFormOption("inform", "Nothing, because the rule is for information", ""));
+
+  private static final String NATIONAL_PREFIX = "NA-";
+  private static final String PLACEHOLDER = "The wording of this rule is being proposed.";
+  private static final int MAX_PROPOSAL = 400;
+  private static final Map<String, String> LEVEL_BY_SECTION =
+      Map.of(
+          "limit", "remind",
+          "meeting programme", "remind",
+          "standing duty", "remind",
+          "reminders", "remind",
+          "agenda item", "remind",
+          "test", "warn",
+          "rule", "inform");
+
+  private RuleDefaults() {}
+
+  /** Returns the wording of the rule that makes a question required. */
+  public static String mustAnswer(String question) {
+    return "“" + question + "” must be answered.";
+  }
+
+  /** Returns the usual enforcement for a kind of section. */
+  static String level(String part) {
+    return LEVEL_BY_SECTION.getOrDefault(part, "refuse");
+  }
+
+  /** Returns the id whose numbering a new rule at a path continues. It is never a national one. */
+  static String series(EditablePolicy policy, String at) {
+    for (String path = at; !path.isEmpty(); path = EditablePolicy.parentPath(path)) {
+      if (policy.keys(path).get("rule") instanceof String id && !id.startsWith(NATIONAL_PREFIX)) {
+        return id;
+      }
+    }
+    return OWN_SERIES;
+  }
+
+  /**
+   * Returns the initial values of the source fields: the document last cited in the editor, or else
+   * by a neighbouring rule. A policy that has only national rules starts a document of its own.
+   */
+  public static Map<String, List<String>> source(EditablePolicy policy, String at) {
+    List<String> own =
+        policy.rules().stream().filter(id -> !id.startsWith(NATIONAL_PREFIX)).toList();
+    Optional<String> latest =
+        own.stream()
+            .filter(id -> id.startsWith("LR-"))
+            .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+    Optional<String> cited =
+        Stream.of(latest.stream(), Stream.of(series(policy, at)), own.stream().limit(1))
+            .flatMap(ids -> ids)
+            .flatMap(id -> policy.ruleDefinitionPath(id).stream())
+            .map(path -> String.valueOf(policy.keys(path).get("cites")).split(",", -1)[0])
+            .filter(policy.keys("documents")::containsKey)
+            .findFirst();
+    return Map.of(
+        RuleForm.DOCUMENT, List.of(cited.orElse(NewSourceDocument.OWN)),
+        NewSourceDocument.NAME, List.of(cited.isPresent() ? "" : "Local procedure"));
+  }
+
+  /** Returns the submission with a proposed sentence, if the section needs a rule and has none. */
+  static PolicyFormSubmission withSentence(
+      PolicySectionForm form, PolicyFormSubmission submission) {
+    boolean missing =
+        form.rule().filter(rule -> rule.id().isEmpty()).isPresent()
+            && submission.text(RuleForm.SAYS).isEmpty()
+            && submission.text(RuleForm.SAME).isEmpty();
+    if (!missing || !form.needsRule(submission)) {
+      return submission;
+    }
+    PolicyFormSubmission marked = saying(submission, PLACEHOLDER);
+    return saying(
+        submission, form.validate(marked).isEmpty() ? propose(form, marked) : PLACEHOLDER);
+  }
+
+  private static PolicyFormSubmission saying(PolicyFormSubmission submission, String says) {
+    return name -> name.equals(RuleForm.SAYS) ? List.of(says) : submission.all(name);
+  }
+
+  /** Proposes the sentence with which the plain-English policy describes the new setting. */
+  private static String propose(PolicySectionForm form, PolicyFormSubmission marked) {
+    String subject =
+        Stream.of(marked.text("name"), form.text().breadcrumb(form.at()))
+            .filter(name -> !name.isEmpty())
+            .findFirst()
+            .orElse(Sentence.capitalise(PolicySectionActions.nameWithArticle(form.part())));
+    if (form.part().equals("question")) {
+      return mustAnswer(
+          marked.text("name").isEmpty()
+              ? form.text()
+                  .lexicon()
+                  .displayName(EditablePolicy.lastSegment(form.at()))
+                  .orElse(subject)
+              : subject);
+    }
+    return ParsedDraft.of(
+            YamlEdits.apply(form.text().yaml(), form.edits(marked)), UploadContext.unknown())
+        .lenientFramework()
+        .stream()
+        .flatMap(framework -> ParsedDraft.toPlainPolicy(framework).stream())
+        .flatMap(PlainPolicy::clauses)
+        .filter(clause -> clause.rule().says().equals(PLACEHOLDER))
+        .flatMap(clause -> clause.statements().stream())
+        .filter(statement -> !statement.silent())
+        .map(statement -> PolicyStatement.joinLines(statement.lines().toList()))
+        .filter(sentence -> sentence.length() <= MAX_PROPOSAL && !sentence.contains(PLACEHOLDER))
+        .findFirst()
+        .map(sentence -> sentence.contains(subject) ? sentence : subject + ": " + sentence)
+        .orElse(Sentence.withFullStop(subject));
+  }
+}

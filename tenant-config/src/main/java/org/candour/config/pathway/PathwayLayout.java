@@ -1,0 +1,83 @@
+package org.candour.config.pathway;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Criterion;
+import org.candour.domain.form.Option;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard.After;
+
+/**
+ * A review type's steps arranged from top to bottom. Steps that can run in parallel share a row,
+ * and steps that need a particular outcome are nested in a branch. Each step appears once.
+ *
+ * @param whenNeeded the steps outside the sequence, which an item on a list or a figure starts
+ */
+public record PathwayLayout(Lane main, List<Step> whenNeeded) {
+
+  /**
+   * A sequence of rows.
+   *
+   * @param end the position after the last row
+   */
+  public record Lane(List<Row> rows, Position end) {
+
+    /** Returns the steps in reading order, including those in branches. */
+    public Stream<Step> steps() {
+      return rows.stream()
+          .flatMap(
+              row ->
+                  row instanceof Fork fork
+                      ? fork.branches().stream().flatMap(branch -> branch.lane().steps())
+                      : ((Tier) row).steps().stream());
+    }
+  }
+
+  /** A row of a lane. */
+  public sealed interface Row permits Tier, Fork {}
+
+  /**
+   * Steps that can run in parallel.
+   *
+   * @param above the position just above them
+   * @param implied what the drawing suggests that they wait for; a step may differ from it
+   */
+  public record Tier(Position above, List<Step> steps, List<After> implied) implements Row {}
+
+  /** The branches that follow the outcomes of one step. */
+  public record Fork(Step step, List<Branch> branches) implements Row {}
+
+  /** The steps that apply only after one of these outcomes. There may be none. */
+  public record Branch(List<Option> outcomes, Lane lane) {}
+
+  /**
+   * A place where a step can be inserted.
+   *
+   * @param after what the new step waits for
+   * @param before the ids of the steps that then wait for it
+   */
+  public record Position(List<After> after, List<String> before) {}
+
+  public static PathwayLayout of(ReviewType review) {
+    List<Step> whenNeeded =
+        review.steps().stream().filter(step -> isOccasional(review, step)).toList();
+    List<Step> sequence =
+        review.steps().stream().filter(step -> !isOccasional(review, step)).toList();
+    return new PathwayLayout(
+        new LaneBuilder(review, new PathwayGraph(review), sequence, 0).lane(List.of()), whenNeeded);
+  }
+
+  /** Returns every step in reading order. */
+  public List<Step> steps() {
+    return Stream.concat(main.steps(), whenNeeded.stream()).toList();
+  }
+
+  private static boolean isOccasional(ReviewType review, Step step) {
+    boolean triggered =
+        step.items().forEach().filter(list -> !list.isPeople()).isPresent()
+            || step.items().anyNumberOfTimes()
+            || step.guard().onlyWhen().stream().flatMap(Criterion::figures).findAny().isPresent();
+    return triggered && PathwayGraph.links(step).isEmpty() && review.from(step.id()).size() == 1;
+  }
+}

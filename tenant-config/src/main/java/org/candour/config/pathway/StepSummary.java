@@ -1,0 +1,198 @@
+package org.candour.config.pathway;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.body.Body;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DeadlineAnchor;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard.After;
+import org.candour.domain.pathway.TimeLimit;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.quorum.Quorum;
+import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.CountingConvention;
+import org.candour.domain.time.Days;
+import org.candour.domain.time.Limit;
+import org.candour.domain.time.WorkingDays;
+
+/** Short descriptions of a step, for cards and tables. */
+public record StepSummary(Framework framework, ReviewType review, Step step) {
+  public static final String NOT_SET = "Not set";
+
+  /** Returns the name in task lists if the policy gives one, otherwise the step's own name. */
+  public String name() {
+    return step.labels().task().orElse(step.name());
+  }
+
+  public String who() {
+    return Sentence.capitalise(step.owner().name());
+  }
+
+  /** Describes the time limits that set a due date or, if there are none, the first other limit. */
+  public String deadline() {
+    List<String> deadlines =
+        step.limits().stream()
+            .filter(limit -> limit.shape().hasDeadline())
+            .map(this::limit)
+            .toList();
+    return deadlines.isEmpty()
+        ? step.limits().stream().findFirst().map(this::limit).orElse(NOT_SET)
+        : String.join(". ", deadlines);
+  }
+
+  /** Describes one of the step's time limits. */
+  public String limit(TimeLimit limit) {
+    return Sentence.capitalise(shape(limit.shape()))
+        + (limit.target() ? " (target)" : "")
+        + (limit.onlyWhen().isPresent() ? " (some cases)" : "");
+  }
+
+  /** Describes what the step waits for. */
+  public String after() {
+    List<After> either = step.guard().either();
+    List<String> parts = new ArrayList<>();
+    PathwayGraph.links(step).stream()
+        .filter(link -> !either.contains(link))
+        .map(this::link)
+        .forEach(parts::add);
+    if (!either.isEmpty()) {
+      parts.add(Sentence.or(either.stream().map(this::link).toList()));
+    }
+    return parts.isEmpty() ? "The referral" : Sentence.and(parts);
+  }
+
+  /** Returns the number of questions in words; empty if there are none. */
+  public String form() {
+    return step.asks().isEmpty() ? "" : questions(step.asks().size());
+  }
+
+  /** Says who can refer a case for a review type. */
+  public static String referrers(ReviewType review) {
+    List<String> names = review.referral().by().stream().map(Owner::name).toList();
+    return names.isEmpty() ? "Any agency" : Sentence.capitalise(Sentence.or(names));
+  }
+
+  /** Counts the case details and questions on a review type's referral form. */
+  public static int referralQuestions(ReviewType review) {
+    Set<String> ids = new HashSet<>(review.referral().facts());
+    review.referral().asks().forEach(question -> ids.add(question.field().id()));
+    return ids.size();
+  }
+
+  public static String questions(int count) {
+    return count == 1 ? "1 question" : count + " questions";
+  }
+
+  /** Returns the quorum of the panel that takes a decision; empty for any other step. */
+  public String quorum() {
+    return step instanceof Step.Decision decision && step.owner() instanceof Owner.OfBody body
+        ? Optional.ofNullable(framework.bodies().get(body.body()))
+            .map(constitution -> quorum(constitution.on(decision.business()).quorum()))
+            .orElse("")
+        : "";
+  }
+
+  public static String quorum(Quorum quorum) {
+    return quorum instanceof QuorumNotSet unset && !unset.adopted() ? NOT_SET : quorum.words();
+  }
+
+  /** Returns those notified; empty if the step is not a notice. */
+  public String notifies() {
+    return step instanceof Step.Obligation duty
+        ? Sentence.capitalise(Sentence.and(duty.told()))
+        : "";
+  }
+
+  /** Describes how an outcome ends the review or loops back; empty if the review just continues. */
+  public String effect(String outcome) {
+    List<String> repeated =
+        PathwayGraph.repeatedAfter(step, outcome).stream().map(this::quoted).toList();
+    if (!repeated.isEmpty()) {
+      return "Goes back to " + Sentence.and(repeated);
+    }
+    return step.effect(outcome).closes() ? "Ends the review" : "";
+  }
+
+  private String link(After link) {
+    List<String> outcomes =
+        review.step(link.step()).map(PathwayGraph::outcomes).orElse(List.of()).stream()
+            .filter(outcome -> link.outcomes().contains(outcome.id()))
+            .map(Option::label)
+            .toList();
+    return quoted(link.step()) + (outcomes.isEmpty() ? "" : " (" + Sentence.or(outcomes) + ")");
+  }
+
+  private String quoted(String id) {
+    return "“"
+        + review
+            .step(id)
+            .map(other -> new StepSummary(framework, review, other).name())
+            .orElse(Sentence.ofId(id))
+        + "”";
+  }
+
+  private String shape(TimeLimitShape shape) {
+    if (shape instanceof TimeLimitShape.Within within) {
+      return within(within);
+    } else if (shape instanceof TimeLimitShape.Between between) {
+      return between.window().words() + " after " + event(between.anchor());
+    } else if (shape instanceof TimeLimitShape.Earliest earliest) {
+      return Sentence.or(earliest.of().stream().map(this::within).toList())
+          + ", whichever is first";
+    } else if (shape instanceof TimeLimitShape.Ahead ahead) {
+      return amount(ahead.gap().gap()) + " before " + event(ahead.anchor());
+    } else if (shape instanceof TimeLimitShape.Again again) {
+      return again.recurrence().words();
+    } else if (shape instanceof TimeLimitShape.SetByCase) {
+      return "set for each case";
+    }
+    return shape.describe(this::quoted).says().replaceFirst("^It ", "").replaceFirst("\\.$", "");
+  }
+
+  private static String amount(Limit limit) {
+    return limit.skippingClosures().words();
+  }
+
+  private String within(TimeLimitShape.Within within) {
+    Limit limit = within.limit().skippingClosures();
+    String event = event(within.anchor());
+    if (limit.equals(new Days(0))) {
+      boolean named =
+          within.anchor() instanceof DeadlineAnchor.NextMeeting
+              || within.anchor() instanceof DeadlineAnchor.AnsweredDate;
+      return (named ? "by " : "the same day as ") + event;
+    }
+    return limit instanceof WorkingDays days
+            && days.counting() == CountingConvention.RECEIPT_IS_DAY_1
+        ? "working day " + days.count() + " from " + event
+        : limit.since(event);
+  }
+
+  private String event(DeadlineAnchor anchor) {
+    if (anchor instanceof DeadlineAnchor.Referral) {
+      return "the referral";
+    } else if (anchor instanceof DeadlineAnchor.StepMet met) {
+      return quoted(met.step());
+    } else if (anchor instanceof DeadlineAnchor.StepPlanned planned) {
+      return "the planned date of " + quoted(planned.step());
+    } else if (anchor instanceof DeadlineAnchor.NextMeeting meeting) {
+      return "the first meeting of the "
+          + framework.body(meeting.body()).map(Body::name).orElse(meeting.body())
+          + " after "
+          + event(meeting.after());
+    } else if (anchor instanceof DeadlineAnchor.FirstOf first) {
+      return "the first of " + Sentence.and(first.events().stream().map(this::event).toList());
+    } else if (anchor instanceof DeadlineAnchor.LastOf last) {
+      return "the last of " + Sentence.and(last.events().stream().map(this::event).toList());
+    }
+    return anchor.name();
+  }
+}

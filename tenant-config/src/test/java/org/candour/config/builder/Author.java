@@ -1,0 +1,91 @@
+package org.candour.config.builder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.candour.config.UploadContext;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.ParsedDraft;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+
+/** Test fixture: a user who edits a policy through the builder forms. */
+public final class Author {
+  public static final String STEPS = "reviews.rapid-review.steps";
+
+  private EditablePolicy policy;
+
+  public Author(String resource) {
+    try (java.io.InputStream in =
+        Objects.requireNonNull(
+            Author.class.getResourceAsStream("/" + resource + "/framework.yaml"))) {
+      policy =
+          EditablePolicy.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)).orElseThrow();
+    } catch (java.io.IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the four bundled frameworks and both templates. */
+  public static Stream<String> policies() {
+    return Stream.of(
+        "frameworks/mk-together",
+        "frameworks/kent",
+        "frameworks/dudley",
+        "frameworks/stockport",
+        "templates/children",
+        "templates/children-and-adults");
+  }
+
+  public static Author ofTemplate() {
+    return new Author("templates/children");
+  }
+
+  public EditablePolicy policy() {
+    return policy;
+  }
+
+  public Framework framework() {
+    ParsedDraft read = ParsedDraft.of(policy.yaml(), UploadContext.unknown());
+    assertThat(read.frameworkErrors()).isEmpty();
+    return read.framework().orElseThrow();
+  }
+
+  public ReviewType review() {
+    return framework().pathway("rapid-review").orElseThrow();
+  }
+
+  /**
+   * Submits a form as it opened, with some fields changed. Each is written as {@code name: a|b}.
+   */
+  BuilderForm.Result submit(String path, String... fields) {
+    BuilderForm form = BuilderForm.at(policy, path).orElseThrow();
+    Map<String, List<String>> values = new HashMap<>(form.values().asMap());
+    for (String field : fields) {
+      String[] parts = field.split(": ", 2);
+      values.put(parts[0], List.of(parts[1].split("\\|", -1)));
+    }
+    return form.submit(name -> values.getOrDefault(name, List.of()));
+  }
+
+  public void save(String path, String... fields) {
+    BuilderForm.Result result = submit(path, fields);
+    assertThat(result.errors()).isEmpty();
+    policy = EditablePolicy.of(result.text()).orElseThrow();
+  }
+
+  List<String> errors(String path, String... fields) {
+    return submit(path, fields).errors().stream()
+        .map(error -> error.name() + ": " + error.says())
+        .toList();
+  }
+
+  String value(String path) {
+    return policy.layout().value(path).map(Object::toString).orElse("");
+  }
+}

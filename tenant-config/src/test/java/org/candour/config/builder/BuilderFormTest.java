@@ -1,0 +1,255 @@
+package org.candour.config.builder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.config.builder.Author.STEPS;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.candour.config.edit.ThreeWayMerge;
+import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.pathway.StepSummary;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.WeightedCriterion;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class BuilderFormTest {
+  private static final String ASKS = "reviews.rapid-review.referral.asks";
+  private static final String MANAGER = "who: business-manager";
+
+  private final Author author = Author.ofTemplate();
+
+  @ParameterizedTest
+  @MethodSource("org.candour.config.builder.Author#policies")
+  void saving_any_form_as_it_opened_changes_nothing(String resource) {
+    Author bundled = new Author(resource);
+    List<String> paths =
+        bundled.policy().layout().paths().stream()
+            .filter(
+                path ->
+                    path.matches(
+                        "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*\\.asks"))
+            .toList();
+    assertThat(paths).hasSizeGreaterThan(20);
+    for (String path : paths) {
+      BuilderForm.Result result = bundled.submit(path);
+      assertThat(result.errors()).as(path).isEmpty();
+      assertThat(result.text().equals(bundled.policy().yaml())).as(path).isTrue();
+    }
+  }
+
+  @Test
+  void an_inserted_step_takes_its_place_with_a_deadline_and_local_rules() {
+    author.save(
+        STEPS,
+        "name: Send the pack",
+        MANAGER,
+        "after: panel-notified",
+        "before: decision",
+        "deadline: within",
+        "within: three",
+        "extended-by: safeguarding-partners");
+
+    ReviewType review = author.review();
+    Step added = review.step("send-the-pack").orElseThrow();
+    assertThat(author.value(STEPS + ".decision.after")).isEqualTo("[send-the-pack]");
+    assertThat(review.steps())
+        .extracting(Step::id)
+        .containsSubsequence("send-the-pack", "decision");
+    assertThat(added.rule().id().value()).isEqualTo("LR-01");
+    assertThat(added.rule().cites().words()).isEqualTo("Local procedure");
+    assertThat(added.limits().get(0).rule().says())
+        .isEqualTo("“Send the pack” is due within 3 working days of the referral.");
+    assertThat(added.limits().get(0).extension()).isPresent();
+
+    author.save(STEPS + ".send-the-pack", "within: 4");
+    assertThat(author.value(STEPS + ".send-the-pack.limits[0].says")).contains("4 working days");
+  }
+
+  @ParameterizedTest
+  @org.junit.jupiter.params.provider.CsvSource(
+      delimiter = ';',
+      value = {
+        "deadline: meeting; meeting: safeguarding-partners; By the first meeting of the Safeguarding partners after the referral",
+        "deadline: answer; answer: new question; By the date given for “Date agreed”",
+        "deadline: numbered; numbered: day 7; 7 working days after the referral",
+        "deadline: ahead; ahead-of: decision; 2 working days before the planned date of “Record the decision”",
+        "deadline: case; case: As agreed; Set for each case",
+        "deadline: none; within: 5; Not set"
+      })
+  void every_type_of_deadline_can_replace_another(String type, String field, String summary) {
+    author.save(STEPS + ".agency-facts", "deadline: within", "within: 5");
+    author.save(STEPS + ".agency-facts", type, field, "answer-new: Date agreed", "ahead: 2");
+
+    assertThat(
+            new StepSummary(
+                    author.framework(),
+                    author.review(),
+                    author.review().step("agency-facts").orElseThrow())
+                .deadline())
+        .isEqualTo(summary);
+  }
+
+  @Test
+  void a_step_that_follows_a_closing_option_is_still_asked_for() {
+    author.save(
+        STEPS,
+        "name: Triage",
+        "kind: decision",
+        "who: who-new",
+        "who-new: Triage Group",
+        "who-type: bodies",
+        "new-option.1.name: Proceed",
+        "new-option.2.name: Stop",
+        "new-option.2.effect: closes");
+    author.save(
+        STEPS, "name: Tell the referrer", MANAGER, "after: triage=stop", "tells: whoever referred");
+
+    assertThat(author.review().step("tell-the-referrer").orElseThrow().guard().evenWhenClosed())
+        .isTrue();
+    assertThat(UnreachableSteps.in(author.review())).isEmpty();
+  }
+
+  @Test
+  void a_cycle_and_duplicate_or_very_long_names_are_refused() {
+    assertThat(author.errors(STEPS + ".panel-notified", "after: report"))
+        .singleElement()
+        .asString()
+        .contains("wait for each other");
+    assertThat(author.errors(STEPS, "name: record  the DECISION", MANAGER))
+        .singleElement()
+        .asString()
+        .contains("already in use");
+    assertThat(author.errors("bodies", "name: " + "a".repeat(3000), "new-member.1.name: Nurse"))
+        .containsExactly("name: Enter 200 characters or fewer");
+    assertThat(author.errors(STEPS, "name: Check", "who: nobody"))
+        .singleElement()
+        .asString()
+        .startsWith("who: Select");
+  }
+
+  @Test
+  void two_insertions_at_one_place_conflict_instead_of_losing_one() {
+    String[] place = {"name: First", MANAGER, "after: panel-notified", "before: decision"};
+    String first = author.submit(STEPS, place).text();
+    place[0] = "name: Second";
+    String second = author.submit(STEPS, place).text();
+    assertThat(ThreeWayMerge.of(author.policy().yaml(), first, second).clashes()).isNotEmpty();
+
+    author.save(STEPS, "name: First", MANAGER, "after: panel-notified", "before: decision");
+    author.save(STEPS, place);
+    assertThat(author.value(STEPS + ".decision.after")).isEqualTo("[first, second]");
+  }
+
+  @Test
+  void removing_a_step_passes_its_prerequisites_on() {
+    StepBypass bypass = StepBypass.of(author.policy(), STEPS + ".terms-drafted");
+
+    assertThat(bypass.relinked()).containsExactly("Request management reviews");
+    assertThat(bypass.policy().layout().value(STEPS + ".imrs-asked.after"))
+        .contains(List.of(Map.of("decision", List.of("local-review"))));
+  }
+
+  @Test
+  void a_panel_is_built_in_one_submission() {
+    author.save(
+        "bodies",
+        "name: Review Group",
+        "new-member.1.from: council",
+        "new-member.2.from: care-board",
+        "new-member.3.from: police-force",
+        "new-member.4.name: Legal adviser",
+        "new-member.4.adviser: yes",
+        "chair: new role",
+        "chair-new: Group chair",
+        "quorum: partners",
+        "voting: majority with a casting vote",
+        "frequency: 1 in month");
+
+    Constitution panel = Objects.requireNonNull(author.framework().bodies().get("review-group"));
+    assertThat(panel.body().seats()).hasSize(4);
+    assertThat(panel.quorumRule().orElseThrow().says())
+        .isEqualTo("The Review Group is quorate with all three safeguarding partners.");
+    assertThat(panel.meetings()).hasSize(1);
+    assertThat(author.errors("bodies.review-group", "quorum: count", "quorum-count: 9"))
+        .as("more than it has members")
+        .isNotEmpty();
+  }
+
+  @Test
+  void the_recommended_quorum_is_adopted_with_one_button() {
+    author.save("bodies.safeguarding-partners", "adopt: yes");
+
+    assertThat(author.value("bodies.safeguarding-partners.recommended quorum.adopted"))
+        .isEqualTo("yes");
+  }
+
+  @Test
+  void questions_and_case_details_can_be_required_and_reordered() {
+    author.save(
+        ASKS,
+        "detail.person-name.required: yes",
+        "new-question.1.name: Is the family aware?",
+        "new-question.1.type: yes or no",
+        "new-question.1.required: yes",
+        "new-question.2.name: Setting",
+        "new-question.2.answers: Home\nSchool");
+    String before = author.policy().yaml();
+    author.save(ASKS, "up: setting");
+
+    List<PathwayQuestion> asks = author.review().referral().asks();
+    assertThat(asks).extracting(ask -> ask.field().id()).endsWith("setting", "is-the-family-aware");
+    assertThat(asks)
+        .filteredOn(ask -> ask.rule().isPresent())
+        .extracting(ask -> ask.field().id())
+        .contains("person-name", "is-the-family-aware");
+    String colleague = before.replace("name: Hospitals", "name: Hospital trusts");
+    assertThat(ThreeWayMerge.of(before, colleague, author.policy().yaml()).text())
+        .containsSubsequence("setting:", "is-the-family-aware:");
+  }
+
+  @Test
+  void a_question_made_optional_leaves_its_rule_to_the_others() {
+    author.save(STEPS + ".decision.asks", "question.improvements.required: ");
+
+    assertThat(author.value(STEPS + ".decision.asks.improvements")).isEqualTo("{}");
+    assertThat(author.framework().rules()).containsKey("NA-C-15");
+  }
+
+  @Test
+  void an_escalation_route_can_start_with_line_managers() {
+    author.save(
+        "ladders",
+        "name: Disagreements",
+        "new-stage.1.who: the line managers of those who disagree",
+        "new-stage.1.within: 2",
+        "new-stage.2.who: independent-scrutineer",
+        "decisions: " + STEPS + ".decision");
+
+    assertThat(
+            Objects.requireNonNull(author.framework().escalationPaths().get("disagreements"))
+                .levels())
+        .hasSize(2);
+    assertThat(author.value(STEPS + ".decision.if they disagree")).isEqualTo("disagreements");
+  }
+
+  @Test
+  void a_criterion_adds_its_conditions_to_the_referral() {
+    author.save(
+        "reviews.rapid-review.tests",
+        "name: Local learning",
+        "conditions: Agencies disagreed\nThe family complained",
+        "how: any of");
+
+    assertThat(author.review().tests())
+        .extracting(WeightedCriterion::name)
+        .contains("Local learning");
+    assertThat(author.review().referral().facts())
+        .contains("agencies-disagreed", "the-family-complained");
+  }
+}

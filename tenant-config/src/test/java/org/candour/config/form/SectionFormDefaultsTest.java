@@ -1,0 +1,147 @@
+package org.candour.config.form;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.candour.config.UploadContext;
+import org.candour.config.builder.Author;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.config.prose.PolicySearch;
+import org.junit.jupiter.api.Test;
+
+class SectionFormDefaultsTest {
+  private static final String STEP = "reviews.rapid-review.steps.agency-facts";
+
+  private final EditablePolicy template = Author.ofTemplate().policy();
+
+  private static PolicyFormSubmission filled(PolicySectionForm form, Map<String, String> typed) {
+    Map<String, List<String>> initial = form.currentValues();
+    return form.normalise(
+        name ->
+            typed.containsKey(name)
+                ? List.of(typed.get(name))
+                : initial.getOrDefault(name, List.of()));
+  }
+
+  private static EditablePolicy saved(PolicySectionForm form, Map<String, String> typed) {
+    PolicyFormSubmission submission = filled(form, typed);
+    assertThat(form.validate(submission)).isEmpty();
+    String text = YamlEdits.apply(form.text().yaml(), form.edits(submission));
+    assertThat(ParsedDraft.of(text, UploadContext.unknown()).frameworkErrors()).isEmpty();
+    return EditablePolicy.of(text).orElseThrow();
+  }
+
+  @Test
+  void a_new_panel_or_review_type_needs_only_its_settings_and_has_no_errors() {
+    assertThat(
+            saved(PolicySectionForm.adding(template, "bodies", "body"), Map.of("name", "Board"))
+                .keys("bodies.board"))
+        .containsEntry("rule", "LR-01")
+        .containsEntry("cites", "Local procedure")
+        .containsEntry("quorum", "not set");
+    assertThat(
+            saved(
+                    PolicySectionForm.adding(template, "reviews", "review"),
+                    Map.of("name", "Learning circle", "concept", "learning review"))
+                .keys("reviews.learning-circle"))
+        .containsKey("referral");
+  }
+
+  @Test
+  void the_sentence_is_proposed_from_the_setting() {
+    PolicySectionForm quorum =
+        PolicySectionForm.of(template, "bodies.safeguarding-partners.quorum", "quorum");
+
+    assertThat(saved(quorum, Map.of("at-least", "two")).keys(quorum.at()).get("says"))
+        .asString()
+        .contains("Safeguarding partners", "2 members");
+  }
+
+  @Test
+  void a_missing_setting_can_be_marked_as_not_set_and_its_error_opens_its_own_form() {
+    String at = "bodies.safeguarding-partners.decides by";
+    EditablePolicy without =
+        EditablePolicy.of(new YamlEdit.Remove(at).applyTo(template.yaml())).orElseThrow();
+
+    assertThat(ParsedDraft.of(without.yaml(), UploadContext.unknown()).frameworkErrors())
+        .extracting(EditTarget::pathToFix)
+        .containsExactly(at);
+    assertThat(PolicySectionForm.unset(without, at).orElseThrow().applyTo(without.yaml()))
+        .contains("decides by: not set");
+  }
+
+  @Test
+  void a_time_limit_can_be_a_meeting_or_an_answer() {
+    String written = "reviews.partners-yearly-report.steps.written";
+    assertThat(PolicySectionForm.of(template, written, "limit keys").currentValues())
+        .containsEntry("which-set-by-case", List.of("by-answer"))
+        .containsEntry("by-answer.by", List.of("answer report-due"));
+
+    EditablePolicy changed =
+        saved(
+            PolicySectionForm.of(template, STEP, "limit keys"),
+            Map.of(
+                "which-set-by-case",
+                "by-meeting",
+                "by-meeting.by",
+                "next meeting of safeguarding-partners"));
+    assertThat(changed.keys(STEP))
+        .containsEntry("by", "next meeting of safeguarding-partners")
+        .doesNotContainKeys("of", "set by case");
+  }
+
+  @Test
+  void a_question_is_required_by_saying_so() {
+    String at = "reviews.rapid-review.referral.asks.what-happened";
+    EditablePolicy required =
+        saved(PolicySectionForm.of(template, at, "question"), Map.of("required", "yes"));
+    assertThat(required.keys(at))
+        .containsEntry("level", "refuse")
+        .containsEntry("says", "“What happened?” must be answered.");
+
+    assertThat(
+            saved(PolicySectionForm.of(required, at, "question"), Map.of("required", "no"))
+                .keys(at))
+        .doesNotContainKey("rule");
+  }
+
+  @Test
+  void duplicate_and_very_long_names_are_refused() {
+    PolicySectionForm form = PolicySectionForm.adding(template, "agencies", "agency");
+
+    assertThat(form.validate(filled(form, Map.of("name", "hospitals"))))
+        .singleElement()
+        .asString()
+        .contains("already in use");
+    assertThat(form.validate(filled(form, Map.of("name", "a".repeat(3000)))))
+        .singleElement()
+        .asString()
+        .contains("200 characters");
+  }
+
+  @Test
+  void no_list_offers_the_same_label_twice() {
+    assertThat(
+            template
+                .lexicon()
+                .options(List.of("agencies", "tags", "steps", "planned"), STEP, Map.of()))
+        .extracting(option -> option.label().toLowerCase(Locale.UK))
+        .doesNotHaveDuplicates();
+    assertThat(FormFieldFactory.of("agenda item").all())
+        .allSatisfy(field -> assertThat(field.words()).doesNotHaveDuplicates());
+  }
+
+  @Test
+  void search_understands_synonyms() {
+    PlainPolicy policy = PlainPolicy.of(Author.ofTemplate().framework());
+
+    assertThat(new PolicySearch(policy, "quoracy").results())
+        .extracting(PolicySearch.Result::title)
+        .contains("Safeguarding partners");
+    assertThat(new PolicySearch(policy, "timescales decision").results()).isNotEmpty();
+  }
+}

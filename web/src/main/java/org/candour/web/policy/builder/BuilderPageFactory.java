@@ -1,0 +1,164 @@
+package org.candour.web.policy.builder;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.config.builder.BuilderForm;
+import org.candour.config.builder.InputGroup;
+import org.candour.config.builder.StepForm;
+import org.candour.config.form.EditablePolicy;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.quorum.Quorum;
+import org.candour.domain.quorum.QuorumNotSet;
+import org.candour.web.common.Link;
+import org.candour.web.common.Page;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.policy.builder.BuilderPage.GroupView;
+import org.candour.web.policy.builder.BuilderPage.RowView;
+import org.candour.web.policy.parts.OpenDraft;
+
+/** Builds the page of a one-page form, with the input so far. */
+final class BuilderPageFactory {
+  private final OpenDraft draft;
+  private final String path;
+  private final BuilderForm form;
+  private final FormData formData;
+  private final List<FieldError> errors;
+  private final Optional<Framework> framework;
+  private final Optional<ReviewType> review;
+
+  BuilderPageFactory(
+      OpenDraft draft, String path, BuilderForm form, FormData formData, List<FieldError> errors) {
+    this.draft = draft;
+    this.path = path;
+    this.form = form;
+    this.formData = formData;
+    this.errors = errors;
+    this.framework = draft.read().lenientFramework();
+    this.review = framework.flatMap(read -> EditorHeader.reviewAt(read, path));
+  }
+
+  /**
+   * Returns the page to show after saving: the one that opened the form, or else its diagram or
+   * list.
+   */
+  static String returnUrl(OpenDraft draft, FormData formData, String path) {
+    String usual;
+    if (path.startsWith("bodies")) {
+      usual = OverviewTable.PANELS.url(draft, "");
+    } else if (path.startsWith("ladders")) {
+      usual = OverviewTable.ESCALATION.url(draft, "");
+    } else {
+      usual = path.endsWith(".tests") ? draft.builderUrl(path) : draft.pathwayUrl(path);
+    }
+    return draft.returnUrl(formData).orElse(usual);
+  }
+
+  Page frame() {
+    Link[] trail =
+        Stream.concat(
+                Stream.of(Link.to("Change your policy", draft.chaptersUrl())),
+                review.map(type -> Link.to(type.name(), draft.pathwayUrl(path))).stream())
+            .toArray(Link[]::new);
+    return draft.page(form.title(), trail);
+  }
+
+  BuilderPage page(int seen) {
+    boolean criteria = path.endsWith(".tests");
+    InputViews views = new InputViews(draft, formData, errors);
+    Optional<SettingsSummary> summary =
+        review.map(type -> new SettingsSummary(draft, framework.orElseThrow(), type, path));
+    return new BuilderPage(
+        EditorHeader.of(
+            draft,
+            criteria ? review.map(ReviewType::name).orElse(form.title()) : form.title(),
+            criteria ? EditorHeader.tabs(draft, review) : List.of(),
+            url(),
+            formData.text("saved")),
+        url(),
+        draft.revisionToken(seen),
+        draft.returnUrl(formData).map(draft::returnValue).orElse(""),
+        criteria ? draft.pathwayUrl(path) : returnUrl(draft, formData, path),
+        summary.map(SettingsSummary::rows).orElse(List.of()),
+        form.inputs(formData::all).stream().map(group -> group(group, views)).toList(),
+        buttons(),
+        links(),
+        summary.map(SettingsSummary::preview).orElse(List.of()),
+        ErrorSummary.of(errors));
+  }
+
+  private String url() {
+    return draft.builderUrl(path);
+  }
+
+  private boolean addsStep() {
+    return path.matches("reviews\\.[^.]+\\.steps|case duties");
+  }
+
+  private GroupView group(InputGroup group, InputViews views) {
+    List<String> movable =
+        group.rows().stream().map(InputGroup.Row::moveKey).filter(key -> !key.isEmpty()).toList();
+    List<RowView> rows = new ArrayList<>();
+    for (InputGroup.Row row : group.rows()) {
+      int position = movable.indexOf(row.moveKey());
+      rows.add(
+          new RowView(
+              row.title(),
+              views.all(row.inputs()),
+              position > 0 ? row.moveKey() : "",
+              position >= 0 && position < movable.size() - 1 ? row.moveKey() : "",
+              row.settingsPath().isEmpty()
+                  ? ""
+                  : draft.returningTo(url(), draft.sectionUrl(row.settingsPath(), ""))));
+    }
+    return new GroupView(
+        group.id(),
+        group.title(),
+        group.hint(),
+        rows,
+        group.addAnother(),
+        views.all(group.inputs()),
+        group.id().equals("quorum") ? recommendedQuorum() : "");
+  }
+
+  private String recommendedQuorum() {
+    return framework
+        .map(read -> read.bodies().get(EditablePolicy.lastSegment(path)))
+        .map(Constitution::quorum)
+        .flatMap(
+            quorum ->
+                quorum instanceof QuorumNotSet unset && !unset.adopted()
+                    ? unset.recommended()
+                    : Optional.empty())
+        .map(Quorum::words)
+        .orElse("");
+  }
+
+  private List<Link> buttons() {
+    if (addsStep()) {
+      return List.of(
+          Link.to("Save and add the next step", "step"),
+          Link.to("Save and add questions", "questions"));
+    }
+    return path.endsWith(".asks")
+        ? List.of(Link.to("Save and preview this form", "stay"))
+        : List.of();
+  }
+
+  private List<Link> links() {
+    boolean existing =
+        (form instanceof StepForm && !addsStep()) || path.matches("(bodies|ladders)\\..+");
+    return existing
+        ? List.of(
+            Link.to("All settings", draft.returningTo(url(), draft.sectionUrl(path, ""))),
+            Link.to(
+                "Remove",
+                draft.returningTo(returnUrl(draft, formData, path), draft.removalUrl(path))))
+        : List.of();
+  }
+}

@@ -1,0 +1,103 @@
+package org.candour.web.policy.builder;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.config.pathway.PathwayGraph;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.web.common.Link;
+import org.candour.web.policy.parts.OpenDraft;
+
+/**
+ * View model of the top of an editor page.
+ *
+ * @param saved the banner for the change just saved; empty if there is none
+ */
+public record EditorHeader(String caption, String title, List<Link> tabs, List<Revision> saved) {
+
+  /**
+   * A change that can be undone.
+   *
+   * @param detail the first sentence that it changed; may be empty
+   * @param back the page to return to after undoing it
+   */
+  public record Revision(
+      String title, String detail, boolean undone, String action, String token, String back) {
+    private static final int MAX_DETAIL = 140;
+
+    static Revision of(OpenDraft draft, RevisionRow row, String pageUrl) {
+      Optional<ChangedSentence> first =
+          row.changes().stream().min(Comparator.comparing(change -> !change.was().isEmpty()));
+      String detail =
+          first
+              .map(change -> change.is().isEmpty() ? "Removed: " + change.was() : change.is())
+              .orElse("");
+      boolean undone = row.kind() == RevisionRow.Kind.UNDONE;
+      return new Revision(
+          undone
+              ? "Earlier change undone"
+              : first.map(ChangedSentence::chapter).orElse("Text or examples"),
+          detail.length() > MAX_DETAIL
+              ? detail.substring(0, MAX_DETAIL).replaceFirst("\\s+\\S*$", "") + "…"
+              : detail,
+          undone,
+          draft.url() + "/undo",
+          draft.revisionToken(row.revision()),
+          draft.returnValue(pageUrl));
+    }
+  }
+
+  /**
+   * Builds the header.
+   *
+   * @param saved the number of the revision just saved, from the query; may be empty
+   */
+  static EditorHeader of(
+      OpenDraft draft, String title, List<Link> tabs, String pageUrl, String saved) {
+    return new EditorHeader(
+        "Draft based on version "
+            + draft.draft().base()
+            + ". Live cases are not affected until it is approved.",
+        title,
+        tabs.stream()
+            .map(tab -> new Link(tab.text(), tab.href(), tab.href().equals(pageUrl)))
+            .toList(),
+        changes(draft)
+            .filter(row -> Integer.toString(row.revision()).equals(saved))
+            .map(row -> Revision.of(draft, row, pageUrl))
+            .toList());
+  }
+
+  /** Returns the revisions that can be undone, oldest first. */
+  static Stream<RevisionRow> changes(OpenDraft draft) {
+    return draft.draft().revisions().stream()
+        .filter(
+            row -> row.kind() == RevisionRow.Kind.CHANGED || row.kind() == RevisionRow.Kind.UNDONE);
+  }
+
+  /** Returns the tabs of one review type or, if there is none, of the whole policy. */
+  static List<Link> tabs(OpenDraft draft, Optional<ReviewType> review) {
+    String path = review.map(PathwayGraph::path).orElse("");
+    List<Link> tabs = new ArrayList<>();
+    review.ifPresent(type -> tabs.add(Link.to("Pathway", draft.pathwayUrl(path))));
+    review
+        .filter(type -> !type.isOfCase())
+        .ifPresent(type -> tabs.add(Link.to("Criteria", draft.builderUrl(path + ".tests"))));
+    for (OverviewTable table : OverviewTable.values()) {
+      tabs.add(Link.to(table.label(), table.url(draft, path)));
+    }
+    return tabs;
+  }
+
+  /** Returns the review type that contains a document path. */
+  static Optional<ReviewType> reviewAt(Framework framework, String path) {
+    return framework.pathways().stream()
+        .filter(review -> (path + ".").startsWith(PathwayGraph.path(review) + "."))
+        .findFirst();
+  }
+}

@@ -1,0 +1,54 @@
+package org.candour.web.policy.builder;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.domain.framework.Framework;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
+import org.candour.web.policy.parts.DraftLoader;
+import org.candour.web.policy.parts.OpenDraft;
+
+/** Shows a table of the draft's deadlines, panels, forms, escalation routes or sources. */
+@Path("p/{partnership}/policy/draft/overview/{table}")
+@Controller
+@RequestScoped
+public class OverviewController {
+  @Inject DraftLoader drafts;
+  @Inject PageResponses pages;
+
+  @GET
+  public Response show(
+      @PathParam("partnership") String partnership,
+      @PathParam("table") String code,
+      @QueryParam("at") @DefaultValue("") String at,
+      @QueryParam("saved") @DefaultValue("") String saved,
+      @Context SecurityContext security) {
+    OpenDraft draft = drafts.open(partnership, security);
+    OverviewTable table = OverviewTable.withCode(code).orElseThrow(NotFoundException::new);
+    Optional<Framework> framework = draft.read().lenientFramework();
+    if (framework.isEmpty()) {
+      return PageResponses.redirectTo(draft.chaptersUrl());
+    }
+    OverviewPage page =
+        new OverviewPageFactory(
+                draft, framework.get(), EditorHeader.reviewAt(framework.get(), at), table)
+            .page(saved);
+    return pages.show(
+        "policy/builder/overview.vm",
+        draft.page(
+            table.label() + ": " + page.header().title(),
+            Link.to("Change your policy", draft.chaptersUrl())),
+        page);
+  }
+}

@@ -1,0 +1,54 @@
+package org.candour.web.policy.builder;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.calendar.ClosureView;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageResponses;
+import org.candour.web.policy.parts.DraftLoader;
+import org.candour.web.policy.parts.OpenDraft;
+
+/** Shows a review type of the draft as a diagram from which it is edited. */
+@Path("p/{partnership}/policy/draft/pathway")
+@Controller
+@RequestScoped
+public class PathwayController {
+  @Inject DraftLoader drafts;
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+
+  @GET
+  public Response show(
+      @PathParam("partnership") String partnership,
+      @QueryParam("at") @DefaultValue("") String at,
+      @QueryParam("saved") @DefaultValue("") String saved,
+      @Context SecurityContext security) {
+    OpenDraft draft = drafts.open(partnership, security);
+    Optional<Framework> framework = draft.read().lenientFramework();
+    Optional<ReviewType> review = framework.flatMap(read -> EditorHeader.reviewAt(read, at));
+    if (review.isEmpty()) {
+      return PageResponses.redirectTo(draft.chaptersUrl());
+    }
+    ClosureView calendar =
+        casework.closures().view(draft.caller().who()).orElseThrow(NotFoundException::new);
+    return pages.show(
+        "policy/builder/pathway.vm",
+        draft.page(review.get().name(), Link.to("Change your policy", draft.chaptersUrl())),
+        new PathwayPageFactory(draft, framework.orElseThrow(), review.get())
+            .page(saved, calendar.today(), calendar.calendar()));
+  }
+}

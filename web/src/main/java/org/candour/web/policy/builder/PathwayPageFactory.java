@@ -1,0 +1,164 @@
+package org.candour.web.policy.builder;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.config.form.EditTarget;
+import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.pathway.PathwayGraph;
+import org.candour.config.pathway.PathwayLayout;
+import org.candour.config.pathway.SampleDates;
+import org.candour.config.pathway.StepSummary;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.policy.diagram.DiagramFactory;
+import org.candour.web.policy.parts.OpenDraft;
+
+/** Builds the pathway editor for one review type of a draft. */
+record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType review) {
+  /** The query parameters that say where a new step goes. */
+  static final String FOLLOWS = "follows";
+
+  static final String PRECEDES = "precedes";
+
+  private static final int SHOWN_CHANGES = 4;
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("EEE d MMM", Locale.ENGLISH);
+  private static final DateTimeFormatter DAY_AND_YEAR =
+      DateTimeFormatter.ofPattern("EEE d MMM yyyy", Locale.ENGLISH);
+
+  PathwayPage page(String saved, LocalDate today, WorkingCalendar calendar) {
+    String url = draft.pathwayUrl(path());
+    Framework base = draft.base().lenientFramework().orElse(framework);
+    List<RevisionRow> changes = new ArrayList<>(EditorHeader.changes(draft).toList());
+    Collections.reverse(changes);
+    List<PathwayPage.Point> points = points(url);
+    return new PathwayPage(
+        EditorHeader.of(
+            draft, review.name(), EditorHeader.tabs(draft, Optional.of(review)), url, saved),
+        new DiagramFactory(framework, review, base, this::changed, this::pageOf, this::insertUrl)
+            .diagram(),
+        changes.stream()
+            .limit(SHOWN_CHANGES)
+            .map(row -> EditorHeader.Revision.of(draft, row, url))
+            .toList(),
+        changes.size(),
+        points,
+        passed(),
+        dates(base, today, calendar),
+        links(url),
+        draft.url(),
+        Urls.of("p", draft.caller().who().partnership().value(), "sandbox"));
+  }
+
+  private String path() {
+    return PathwayGraph.path(review);
+  }
+
+  private boolean changed(String at) {
+    Function<ParsedDraft, Optional<String>> value =
+        parsed -> parsed.text().flatMap(text -> text.layout().value(at)).map(Object::toString);
+    return draft.base().text().isPresent()
+        && !value.apply(draft.read()).equals(value.apply(draft.base()));
+  }
+
+  private String pageOf(String at) {
+    return draft.builderUrl(at.equals(path() + ".referral") ? at + ".asks" : at);
+  }
+
+  private String insertUrl(PathwayLayout.Position position) {
+    String query =
+        Stream.concat(
+                PathwayGraph.linkCodes(position.after()).stream()
+                    .map(link -> FOLLOWS + "=" + Urls.encode(link)),
+                position.before().stream().map(step -> PRECEDES + "=" + Urls.encode(step)))
+            .collect(Collectors.joining("&"));
+    return draft.builderUrl(PathwayGraph.stepsPath(review)) + (query.isEmpty() ? "" : "?" + query);
+  }
+
+  /**
+   * Lists every error, because any of them stops the draft being sent, and this type's warnings.
+   */
+  private List<PathwayPage.Point> points(String url) {
+    FormErrorFormatter formatter = draft.plainChecks();
+    return Stream.concat(
+            draft.read().frameworkErrors().stream(),
+            draft.read().warnings().stream()
+                .filter(warning -> (warning.place().path() + ".").startsWith(path() + ".")))
+        .map(
+            problem ->
+                new PathwayPage.Point(
+                    formatter.message(problem),
+                    problem.isWarning()
+                        ? draft.url() + "/checks"
+                        : draft.returningTo(
+                            url, draft.sectionUrl(EditTarget.pathToFix(problem), "")),
+                    !problem.isWarning()))
+        .distinct()
+        .toList();
+  }
+
+  private List<String> passed() {
+    List<String> passed = new ArrayList<>();
+    if (UnreachableSteps.in(review).isEmpty()) {
+      passed.add("Every step can be reached");
+    }
+    if (draft.read().frameworkErrors().isEmpty()) {
+      passed.add("The policy has no errors");
+    }
+    return passed;
+  }
+
+  private List<PathwayPage.DueDate> dates(
+      Framework base, LocalDate today, WorkingCalendar calendar) {
+    SampleDates now = new SampleDates(review, today, calendar);
+    Optional<ReviewType> oldReview = base.pathway(review.id());
+    Optional<SampleDates> before = oldReview.map(type -> new SampleDates(type, today, calendar));
+    Function<LocalDate, String> format =
+        day -> (day.isBefore(today.plusMonths(9)) ? DAY : DAY_AND_YEAR).format(day);
+    return PathwayLayout.of(review).steps().stream()
+        .filter(SampleDates::hasDeadline)
+        .sorted(Comparator.comparing(step -> now.due(step).orElse(LocalDate.MAX)))
+        .map(
+            step ->
+                new PathwayPage.DueDate(
+                    new StepSummary(framework, review, step).name(),
+                    now.due(step).map(format).orElse("Depends on the case"),
+                    oldReview
+                        .flatMap(type -> type.step(step.id()))
+                        .flatMap(old -> before.orElseThrow().due(old))
+                        .filter(day -> !now.due(step).equals(Optional.of(day)))
+                        .map(format)
+                        .orElse("")))
+        .toList();
+  }
+
+  private List<Link> links(String url) {
+    List<Link> links = new ArrayList<>();
+    links.add(Link.to("Add a panel or group", draft.returningTo(url, draft.builderUrl("bodies"))));
+    links.add(
+        Link.to("Add an escalation route", draft.returningTo(url, draft.builderUrl("ladders"))));
+    if (!review.isOfCase()) {
+      links.add(
+          Link.to(
+              "Change the name or other settings",
+              draft.returningTo(url, draft.sectionUrl(path(), ""))));
+      links.add(Link.to("Remove this type of review", draft.removalUrl(path())));
+    }
+    return links;
+  }
+}

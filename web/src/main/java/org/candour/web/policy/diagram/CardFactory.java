@@ -1,0 +1,174 @@
+package org.candour.web.policy.diagram;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.candour.config.lint.UnreachableSteps;
+import org.candour.config.pathway.PathwayGraph;
+import org.candour.config.pathway.StepSummary;
+import org.candour.domain.form.Option;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.web.policy.diagram.Diagram.Card;
+import org.candour.web.policy.diagram.Diagram.Fact;
+import org.candour.web.policy.diagram.Diagram.Tag;
+
+/** Builds the cards of a diagram, marking what differs from the base version. */
+record CardFactory(
+    Framework framework,
+    ReviewType review,
+    Framework base,
+    Predicate<String> changed,
+    UnaryOperator<String> urlOfPath,
+    Map<String, UnreachableSteps.Finding> unreachable) {
+
+  static String htmlId(String step) {
+    return "step-" + step;
+  }
+
+  private Optional<ReviewType> baseReview() {
+    return base.pathway(review.id());
+  }
+
+  List<String> removedSteps() {
+    return baseReview().stream()
+        .flatMap(
+            old ->
+                old.steps().stream()
+                    .filter(step -> review.step(step.id()).isEmpty())
+                    .map(step -> new StepSummary(base, old, step).name()))
+        .toList();
+  }
+
+  Card referral() {
+    String path = PathwayGraph.path(review) + ".referral";
+    if (review.isOfCase()) {
+      return new Card(
+          "referral-card",
+          "First referral of the case",
+          "",
+          "",
+          List.of(),
+          List.of(),
+          List.of(),
+          "");
+    }
+    List<Fact> facts = compare(referralFacts(review), baseReview().map(CardFactory::referralFacts));
+    List<Tag> tags = new ArrayList<>();
+    String style = markChange(baseReview().isEmpty(), changed.test(path), tags);
+    return new Card(
+        "referral-card",
+        review.isMatter() ? "Opening form" : "Referral",
+        urlOfPath.apply(path),
+        style,
+        tags,
+        facts,
+        List.of(),
+        "");
+  }
+
+  private static Map<String, String> referralFacts(ReviewType type) {
+    Map<String, String> facts = new LinkedHashMap<>();
+    facts.put("Who", StepSummary.referrers(type));
+    facts.put("Form", StepSummary.questions(StepSummary.referralQuestions(type)));
+    return facts;
+  }
+
+  /**
+   * Builds a step's card.
+   *
+   * @param statesOrder whether to say what it waits for, because its position does not show that
+   * @param forked whether its outcomes are drawn as branches, and so need no notes
+   */
+  Card step(Step step, boolean statesOrder, boolean forked) {
+    String path = PathwayGraph.stepsPath(review) + "." + step.id();
+    StepSummary summary = new StepSummary(framework, review, step);
+    Optional<StepSummary> old =
+        baseReview()
+            .flatMap(
+                type -> type.step(step.id()).map(before -> new StepSummary(base, type, before)));
+    List<Fact> facts =
+        compare(facts(summary, statesOrder), old.map(before -> facts(before, statesOrder)));
+    List<Tag> tags = new ArrayList<>();
+    if (step.rule().national()
+        || step.limits().stream().anyMatch(limit -> limit.rule().national())) {
+      tags.add(new Tag("National rule", "grey"));
+    }
+    if (!(step instanceof Step.Obligation)) {
+      tags.add(new Tag(step instanceof Step.Decision ? "Decision" : "Approval", "blue"));
+    }
+    String style =
+        markChange(
+            old.isEmpty(),
+            changed.test(path) || facts.stream().anyMatch(fact -> !fact.was().isEmpty()),
+            tags);
+    Optional<UnreachableSteps.Finding> finding = Optional.ofNullable(unreachable.get(step.id()));
+    finding.ifPresent(
+        found ->
+            tags.add(new Tag(found.never() ? "Cannot be reached" : "Sometimes dropped", "red")));
+    return new Card(
+        htmlId(step.id()),
+        summary.name(),
+        urlOfPath.apply(path),
+        finding.isPresent()
+            ? "unreachable"
+            : style.isEmpty() && step instanceof Step.Decision ? "decision" : style,
+        tags,
+        facts,
+        notes(summary, forked),
+        finding.map(found -> Sentence.capitalise(found.why()) + ".").orElse(""));
+  }
+
+  private static String markChange(boolean added, boolean differs, List<Tag> tags) {
+    if (added || differs) {
+      tags.add(added ? new Tag("New", "green") : new Tag("Changed", "yellow"));
+    }
+    return added ? "new" : differs ? "changed" : "";
+  }
+
+  private static Map<String, String> facts(StepSummary summary, boolean statesOrder) {
+    Map<String, String> facts = new LinkedHashMap<>();
+    facts.put("Who", summary.who());
+    facts.put("Deadline", summary.deadline());
+    facts.put("Quorum", summary.quorum());
+    facts.put("Form", summary.form());
+    facts.put("Notifies", summary.notifies());
+    facts.put("Starts after", statesOrder ? summary.after() : "");
+    return facts;
+  }
+
+  private static List<Fact> compare(Map<String, String> now, Optional<Map<String, String>> before) {
+    List<Fact> facts = new ArrayList<>();
+    now.forEach(
+        (label, value) -> {
+          String was = before.map(old -> old.getOrDefault(label, "")).orElse(value);
+          if (!was.equals(value)) {
+            facts.add(
+                new Fact(label, value.isEmpty() ? "None" : value, was.isEmpty() ? "None" : was));
+          } else if (!value.isEmpty()) {
+            facts.add(new Fact(label, value, ""));
+          }
+        });
+    return facts;
+  }
+
+  private static List<String> notes(StepSummary summary, boolean forked) {
+    List<String> notes = new ArrayList<>();
+    if (summary.step().guard().onlyWhen().isPresent()) {
+      notes.add("Applies to some cases only");
+    }
+    for (Option outcome : PathwayGraph.outcomes(summary.step())) {
+      String effect = summary.effect(outcome.id());
+      if (!forked && !effect.isEmpty()) {
+        notes.add("“" + outcome.label() + "” " + Sentence.uncapitalise(effect));
+      }
+    }
+    return notes;
+  }
+}

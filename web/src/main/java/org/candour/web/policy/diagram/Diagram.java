@@ -1,0 +1,65 @@
+package org.candour.web.policy.diagram;
+
+import java.util.List;
+import org.candour.web.common.Link;
+
+/**
+ * View model of a pathway. It is rendered as nested ordered lists, which the stylesheet draws as a
+ * flow chart, so the diagram and its accessible form are the same markup.
+ *
+ * @param whenNeeded the steps outside the sequence
+ * @param removed the names of the steps that a draft has removed
+ */
+public record Diagram(LaneView lane, List<Card> whenNeeded, List<String> removed) {
+
+  /**
+   * A sequence of rows.
+   *
+   * @param end the link that adds a step at the end; its URL is empty if there is none
+   */
+  public record LaneView(List<RowView> rows, Link end) {}
+
+  /**
+   * Either parallel steps or the branches of a decision.
+   *
+   * @param insert the link that adds a step above; its URL is empty if there is none
+   * @param caption names the decision, if its branches are not directly below it
+   * @param columns whether the branches are simple enough to draw side by side
+   */
+  public record RowView(
+      Link insert, List<Card> cards, String caption, List<BranchView> branches, boolean columns) {}
+
+  /**
+   * One outcome and what follows it.
+   *
+   * @param effect how it ends the review or loops back; may be empty
+   * @param loopsTo the HTML id of the card that it goes back to; may be empty
+   */
+  public record BranchView(String label, String effect, String loopsTo, LaneView lane) {}
+
+  /**
+   * A step or the referral.
+   *
+   * @param style the CSS modifier; may be empty
+   * @param warning why it cannot be reached; may be empty
+   */
+  public record Card(
+      String id,
+      String name,
+      String href,
+      String style,
+      List<Tag> tags,
+      List<Fact> facts,
+      List<String> notes,
+      String warning) {}
+
+  /** A status tag. */
+  public record Tag(String text, String colour) {}
+
+  /**
+   * A labelled setting.
+   *
+   * @param was its value before the draft; empty if it is unchanged
+   */
+  public record Fact(String label, String value, String was) {}
+}

@@ -1,0 +1,166 @@
+package org.candour.web.policy.builder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.candour.application.policy.DraftView;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.application.store.policy.RevisionRow;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.UploadContext;
+import org.candour.config.builder.BuilderForm;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.config.edit.YamlEdit;
+import org.candour.config.edit.YamlEdits;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.pathway.PathwayGraph;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.form.FormData;
+import org.candour.web.policy.parts.OpenDraft;
+import org.candour.web.policy.parts.PolicyFormAdapter;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class PathwayPagesTest {
+  private static final LocalDate MONDAY = LocalDate.of(2026, 6, 1);
+
+  static Stream<CasePageFixture> partnerships() {
+    Set<String> seen = new HashSet<>();
+    return CasePageFixture.all().filter(scene -> seen.add(scene.framework.partnership().value()));
+  }
+
+  private static OpenDraft draft(CasePageFixture scene, UnaryOperator<String> change) {
+    String text =
+        new String(BundledFrameworks.text(scene.framework.partnership()), StandardCharsets.UTF_8);
+    int version = scene.framework.version();
+    DraftView view =
+        new DraftView(
+            new DraftRow("d", "Changes", version, DraftRow.State.OPEN, 2),
+            new PolicyText(change.apply(text), ""),
+            List.of(
+                new RevisionRow(
+                    2, new PersonId("a"), Instant.EPOCH, RevisionRow.Kind.CHANGED, 0, List.of())),
+            Map.of(),
+            version,
+            Optional.empty(),
+            List.of(),
+            List.of());
+    ParsedDraft base = ParsedDraft.of(text, UploadContext.unknown());
+    return new OpenDraft(
+        scene.caller(),
+        view,
+        view.policy().text().equals(text)
+            ? base
+            : ParsedDraft.of(view.policy().text(), UploadContext.unknown()),
+        base);
+  }
+
+  /** Renders a page, and asserts that ids are unique and that labels and fragment links resolve. */
+  private static Document render(OpenDraft draft, String template, Object view) {
+    Document page =
+        Jsoup.parse(TestPageRenderer.page("policy/builder/" + template, draft.page("Title"), view));
+    List<String> ids = page.select("[id]").eachAttr("id");
+    assertThat(ids).doesNotHaveDuplicates().containsAll(page.select("label").eachAttr("for"));
+    page.select("main a[href^=#]")
+        .forEach(link -> assertThat(ids).contains(link.attr("href").substring(1)));
+    return page;
+  }
+
+  private static Document pathway(OpenDraft draft, ReviewType review) {
+    Framework framework = draft.read().lenientFramework().orElseThrow();
+    return render(
+        draft,
+        "pathway.vm",
+        new PathwayPageFactory(draft, framework, review)
+            .page("2", MONDAY, BankHolidays.of("england-and-wales")));
+  }
+
+  private static void form(OpenDraft draft, String path) {
+    BuilderForm form = BuilderForm.at(draft.read().text().orElseThrow(), path).orElseThrow();
+    FormData values = PolicyFormAdapter.initialFormData(form.values().asMap());
+    render(draft, "form.vm", new BuilderPageFactory(draft, path, form, values, List.of()).page(2));
+  }
+
+  @ParameterizedTest
+  @MethodSource("partnerships")
+  void every_review_type_has_a_diagram_forms_and_tables(CasePageFixture scene) {
+    OpenDraft draft = draft(scene, text -> text);
+    Framework framework = draft.read().framework().orElseThrow();
+    for (ReviewType review : framework.pathways()) {
+      Document page = pathway(draft, review);
+      assertThat(page.select(".app-step")).hasSize(review.steps().size() + 1);
+      assertThat(page.select(".app-step--changed, .app-step--new")).isEmpty();
+      review.steps().stream()
+          .limit(2)
+          .forEach(step -> form(draft, PathwayGraph.stepsPath(review) + "." + step.id()));
+    }
+    ReviewType first = framework.caseTypes().get(0);
+    Stream.of(".steps", ".tests", ".referral.asks")
+        .forEach(part -> form(draft, PathwayGraph.path(first) + part));
+    Stream.of("bodies", "ladders", "bodies." + framework.bodies().keySet().iterator().next())
+        .forEach(path -> form(draft, path));
+    for (OverviewTable table : OverviewTable.values()) {
+      render(
+          draft,
+          "overview.vm",
+          new OverviewPageFactory(draft, framework, Optional.empty(), table).page(""));
+    }
+  }
+
+  @Test
+  void changed_new_and_unreachable_steps_are_marked() {
+    CasePageFixture scene = partnerships().findFirst().orElseThrow();
+    ReviewType type = scene.framework.caseTypes().get(0);
+    String steps = PathwayGraph.stepsPath(type);
+    Step changed = type.steps().get(0);
+    Map<String, Object> stuck =
+        Map.of(
+            "duty",
+            "Stuck",
+            "who",
+            "every agency",
+            "rule",
+            type.rule().id().value(),
+            "after",
+            "stuck");
+    OpenDraft draft =
+        draft(
+            scene,
+            text ->
+                YamlEdits.apply(
+                    text,
+                    List.of(
+                        new YamlEdit.Put(steps + "." + changed.id() + ".who", "every agency"),
+                        new YamlEdit.Add(steps, Optional.of("stuck"), stuck))));
+
+    Document page =
+        pathway(
+            draft, draft.read().lenientFramework().orElseThrow().pathway(type.id()).orElseThrow());
+
+    assertThat(page.select(".app-step--changed ins").text()).startsWith("now Every agency");
+    assertThat(page.select("#step-stuck .govuk-tag").eachText())
+        .contains("New", "Cannot be reached");
+    assertThat(page.select("[role=alert] button"))
+        .extracting(Element::ownText)
+        .containsExactly("Undo");
+  }
+}
