@@ -40,7 +40,7 @@ published: [statutory-review]
 titles: [Alder, Aspen, Beech, Birch, Bracken, Bramble, Cedar, Clover, Comfrey, Elm, Fennel, Fern, Gorse, Hawthorn, Hornbeam,
   Juniper, Larch, Linden, Mallow, Maple, Nettle, Oak, Pine, Poplar, Sedge, Sorrel, Spruce, Sycamore, Teasel, Yarrow]
 
-good practice:
+strengths:
   - { about: [children], theme: persons-voice, finding: "The school saw the child alone, and recorded what was said in the child's own words." }
   - { about: [children, adults], theme: escalation, finding: A nurse questioned the decision to close the case and took her concern to a manager on the same day. }
   - { about: [adults], theme: engagement, finding: A housing officer kept visiting at the same time each week until the adult agreed to talk. }

@@ -115,7 +115,7 @@ final class DemoHistoryTables {
                       .path("actions")
                       .forEach(action -> addAction(review, lesson, wording, action, day)));
     }
-    for (JsonNode good : draw("good practice", review, chance(33) ? 1 : 0)) {
+    for (JsonNode good : draw("strengths", review, chance(33) ? 1 : 0)) {
       findings.add(
           List.of(
               review.reference(),

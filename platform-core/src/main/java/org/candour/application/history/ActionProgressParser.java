@@ -46,8 +46,8 @@ final class ActionProgressParser {
    */
   static PastItem.Progress parse(HistoryCells cells, boolean byColour) {
     ImportRow row = cells.row();
-    String initials = cells.byInitials(AGENCY, row.line(AGENCY));
-    String agency = cells.choice(AGENCY, initials.isEmpty() ? NONE : initials).orElse("");
+    String likely = cells.byShortName(AGENCY, row.line(AGENCY));
+    String agency = cells.choice(AGENCY, likely.isEmpty() ? NONE : likely).orElse("");
     Optional<LocalDate> due = cells.day(DUE);
     Optional<Status> given = status(cells, byColour);
     boolean finished = given.map(Status.REPORTED_DONE::equals).orElse(true);

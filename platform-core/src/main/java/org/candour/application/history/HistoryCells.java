@@ -163,11 +163,20 @@ final class HistoryCells {
         .anyMatch(option -> option.id().equals(value) && option.label().equalsIgnoreCase(text));
   }
 
-  /** Returns the id of the one value whose name has this text as its initials; otherwise empty. */
-  String byInitials(String column, String text) {
+  /**
+   * Returns the id of the one value for which this text is short, as its initials or some of its
+   * words; otherwise empty.
+   */
+  String byShortName(String column, String text) {
+    String words = " " + ImportColumn.normaliseValue(text) + " ";
     List<ImportOption> found =
         context.column(column).values().stream()
-            .filter(option -> text.length() > 1 && initials(option.label()).equalsIgnoreCase(text))
+            .filter(
+                option ->
+                    (text.length() > 2 && initials(option.label()).equalsIgnoreCase(text))
+                        || (text.length() > 3
+                            && (" " + ImportColumn.normaliseValue(option.label()) + " ")
+                                .contains(words)))
             .toList();
     return found.size() == 1 ? found.get(0).id() : "";
   }

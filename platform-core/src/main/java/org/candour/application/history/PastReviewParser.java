@@ -146,7 +146,7 @@ final class PastReviewParser {
                 .map(PastReview::type)
                 .filter(names.framework().reviews()::containsKey)
                 .or(() -> row.valueInSheet(TYPE, "", types.size() == 1 ? types.get(0).id() : ""))
-            : row.value(TYPE, text, cells.byInitials(TYPE, text));
+            : row.value(TYPE, text, cells.byShortName(TYPE, text));
     if (id.isEmpty()) {
       cells.unmatched(TYPE, text);
     }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.candour.application.imports.ImportChoices.ColumnText;
 import org.candour.application.imports.ImportPreview.ColumnMatch;
@@ -18,6 +19,11 @@ import org.candour.proof.ByteString;
  */
 record RememberedChoices(Map<String, String> byFingerprint) {
   private static final int FINGERPRINT_LENGTH = 16;
+
+  /**
+   * Unrelated files share these names, so what a value means in such a sheet is asked every time.
+   */
+  private static final Pattern UNNAMED_SHEET = Pattern.compile("(?i)(sheet|table) ?\\d+");
 
   /** Returns the target column's id by column letter. */
   Optional<Map<String, String>> columns(List<String> headings) {
@@ -60,6 +66,7 @@ record RememberedChoices(Map<String, String> byFingerprint) {
     // an empty cell means something different in each file
     preview.values().stream()
         .filter(match -> !match.text().isEmpty() && !match.value().isEmpty())
+        .filter(match -> !UNNAMED_SHEET.matcher(preview.sheetName(match.sheet())).matches())
         .forEach(
             match ->
                 choices.put(

@@ -19,7 +19,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 
 /**
- * A review measured against its own first time limit, such as 15 working days for a rapid review.
+ * A review measured against its own first time limit, such as 15 working days from its referral.
  *
  * @param length the number of units allowed, including any extension
  * @param met when the last step under the limit was completed; empty until then

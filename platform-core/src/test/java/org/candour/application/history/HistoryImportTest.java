@@ -255,6 +255,17 @@ class HistoryImportTest {
   }
 
   @Test
+  void asks_again_what_green_means_in_another_file_without_sheet_names() throws Exception {
+    String plan = "Review,Action,RAG\nRR 01/24,Brief staff.,Green";
+    assertThat(
+            save(ACTIONS, csv(plan), Map.of(new ColumnText("status", "Green"), "reported-done"))
+                .saved())
+        .isTrue();
+
+    assertThat(save(ACTIONS, csv(plan.replace("01/24", "02/24")), Map.of()).saved()).isFalse();
+  }
+
+  @Test
   void reads_a_word_table_with_a_theme_heading_and_an_action_on_each_line() throws Exception {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (XWPFDocument document = new XWPFDocument()) {

@@ -111,7 +111,7 @@ class HistoryPagesTest {
   void mark_a_review_as_imported_and_offer_removal_only_to_the_business_unit() {
     assertThat(render("review", PastReviewPage.of(UNIT, view())))
         .contains(
-            ">Imported<",
+            ">Imported history</strong>",
             "Share &lt;b&gt;sooner",
             "Themes: Neglect",
             "Reported as done",

@@ -43,6 +43,7 @@ public class StaticFileServlet extends HttpServlet {
           "home",
           "returns",
           "imports",
+          "history",
           "documents",
           "family",
           "report",
