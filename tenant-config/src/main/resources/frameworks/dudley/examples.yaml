@@ -93,6 +93,15 @@ examples:
       due: { DU-H-01: 2026-03-20, DU-H-02: 2026-03-04, DU-H-03: not running, DU-H-04: 2026-03-11 to 2026-03-19, DU-H-05: 2026-03-20 }
       steps: { national-notification: open, care-death-notice: not asked, scoping-sent: open, rapid-review: waits, template-to-panel: waits, national-panel: waits, reviewer-commissioned: waits }
 
+  aware-before-the-incident:
+    name: No one can become aware of an incident before it happens
+    rules: [DU-H-01]
+    review: child-rapid-review
+    facts: { incident-on: 2026-02-26 }
+    rows:
+      - { facts: { council-aware: 2026-02-26 09:00 }, when: { at: 2026-03-02, by: housing, refer: child-rapid-review } }
+      - { facts: { council-aware: 2026-02-25 }, when: { at: 2026-03-02, by: housing, refer: child-rapid-review }, then: { refused: [integrity] } }
+
   what-the-form-holds:
     name: A referral must give a reason and confirm that the organisation's safeguarding lead agrees
     rules: [DU-F-01, DU-F-02]
@@ -114,7 +123,7 @@ examples:
 
   what-is-notified:
     name: The national Panel is notified where abuse is known or suspected, and a death in care is always notified
-    rules: [DU-E-02, DU-E-03, DU-K-01, DU-K-02]
+    rules: [DU-E-02, DU-E-03, DU-K-01, DU-K-02, DU-F-11]
     review: child-rapid-review
     facts: { died: no, seriously-harmed: yes, looked-after: no }
     rows:
@@ -140,7 +149,7 @@ examples:
 
   scoping-sent:
     name: Scoping requests go out on the second working day, and returns are due five working days later
-    rules: [DU-H-02, DU-H-03]
+    rules: [DU-H-02, DU-H-03, DU-A-09, DU-D-03]
     from: child-referred
     when: { at: 2026-03-04, do: scoping-sent }
     then:
@@ -161,7 +170,7 @@ examples:
 
   before-scoping:
     name: Starting later tasks before scoping needs a reason, and no decision can be made before scoping
-    rules: [DU-G-01]
+    rules: [DU-G-01, DU-D-03]
     from: child-referred
     given: [{ involve: [housing] }]
     rows:
@@ -188,7 +197,7 @@ examples:
 
   pack:
     name: A pack is flagged if any of its three types of document is missing
-    rules: [DU-M-01]
+    rules: [DU-M-01, DU-F-11]
     from: scoping-sent
     rows:
       - { when: { do: pack-shared }, then: { marked: { note: none }, tells: { pack-shared: [Rapid Review meeting] } } }
@@ -219,17 +228,18 @@ examples:
     given: [{ at: 2026-03-02, refer: child-rapid-review }, { at: 2026-03-03, do: scoping-sent }]
     rows:
       - { then: { due: { DU-H-01: 2026-03-13, DU-H-04: 2026-03-11 to 2026-03-19, DU-H-05: 2026-03-13 } } }
-      - { when: { plan: rapid-review, for: 2026-03-16 }, then: { marked: { note: [DU-H-01] } } }
+      - { when: { plan: rapid-review, for: 2026-03-16 }, then: { marked: { note: [DU-H-01, DU-H-05] } } }
 
   meeting-day:
     name: The tenth day after the referral
+    rules: [DU-E-09]
     from: scoping-sent
     given: [{ at: 2026-03-12, do: pack-shared }]
     then: { options: { rapid-review: [cspr, alternative, none] }, steps: { rapid-review: open } }
 
   outcome-of-the-rapid-review:
     name: Only the meeting can decide on a practice review, an alternative review or no review
-    rules: [DU-I-01]
+    rules: [DU-I-01, DU-A-11, DU-G-05]
     from: meeting-day
     rows:
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { rapid-review: met, fuller-information: waits, reviewer-commissioned: waits } } }
@@ -271,7 +281,7 @@ examples:
 
   practice-review:
     name: The meeting decides on a practice review on 12 March
-    rules: [DU-H-05]
+    rules: [DU-H-05, DU-K-03, DU-K-04]
     from: meeting-day
     when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }
     then:
@@ -289,7 +299,7 @@ examples:
 
   template:
     name: The partners send the template within two working days, and not before there is an outcome
-    rules: [DU-H-05]
+    rules: [DU-H-05, DU-K-03]
     from: practice-review
     rows:
       - { when: { at: 2026-03-16, do: template-to-panel }, then: { marked: { late: none }, steps: { national-panel: open } } }
@@ -308,6 +318,7 @@ examples:
 
   independent-chair:
     name: The Independent Chair is consulted, but this does not delay the review
+    rules: [DU-B-02]
     from: practice-review
     rows:
       - { when: { endorse: independent-chair, outcome: endorses, answers: { comment: The scope is right. } }, then: { steps: { rapid-review: met } } }
@@ -320,12 +331,14 @@ examples:
     when: { at: 2026-03-16, do: template-to-panel }
 
   national-panel:
-    name: Commissioning a reviewer before the national Panel responds needs a reason
-    rules: [DU-I-02]
+    name: No reviewer is commissioned before the national Panel responds, even with a reason
+    rules: [DU-I-02, DU-E-11, DU-G-05, DU-I-03]
     from: template-sent
+    given: [{ candidate: ann, amount: 6000 }]
     rows:
-      - { when: { do: reviewer-commissioned }, then: { refused: [DU-I-02] } }
-      - { when: { do: reviewer-commissioned, why: The decision to review is the partners' own in law. }, then: { marked: { overridden: [DU-I-02] } } }
+      - { when: { choose: ann }, then: { refused: [DU-I-02] } }
+      - { when: { choose: ann, why: The decision to review is the partners' own in law. }, then: { refused: [DU-I-02] } }
+      - { when: { do: fuller-information, why: There is no time to wait. }, then: { refused: [DU-G-05] } }
       - { when: { endorse: national-panel, outcome: endorses }, then: { steps: { reviewer-commissioned: open, fuller-information: open, method-agreed: waits } } }
       - { name: "If the Panel accepts the review as complete, it ends and all that remains is to notify others", when: { endorse: national-panel, outcome: accepts-as-complete }, then: { steps: { rapid-review: met, reviewer-commissioned: not asked, fuller-information: not asked, meeting-date-set: not asked, others-informed: open } } }
       - { when: { endorse: national-panel, outcome: does-not-endorse }, then: { steps: { rapid-review: returned } } }
@@ -349,6 +362,7 @@ examples:
 
   method:
     name: The partners agree the method with the reviewer once one is commissioned
+    rules: [DU-G-06]
     from: template-sent
     given: [{ endorse: national-panel, outcome: endorses }]
     rows:
@@ -357,6 +371,42 @@ examples:
       - { when: { do: reviewer-commissioned }, then: { steps: { method-agreed: open } } }
 
 # An adult's case: criteria and referral
+
+  method-recorded:
+    name: The agreed methodology is recorded, and the terms of reference and management reviews follow the Panel's endorsement
+    rules: [DU-G-05, DU-G-06, DU-G-07]
+    from: template-sent
+    given: [{ endorse: national-panel, outcome: endorses }, { do: reviewer-commissioned }, { involve: [housing] }, { do: fuller-information }]
+    rows:
+      - { when: { do: method-agreed, without: review-method }, then: { refused: [DU-G-06] } }
+      - { when: { do: practice-terms, without: review-terms }, then: { refused: [DU-G-06] } }
+      - { when: { by: housing, do: fuller-returned, answer: review }, then: { steps: { fuller-returned: met } } }
+      - { when: { by: housing, do: fuller-returned, answer: review, without: management-review }, then: { refused: [DU-G-05] } }
+
+  practitioners-contribute:
+    name: Each practitioner is invited, and their contribution is recorded
+    rules: [DU-S-01]
+    from: reviewer-at-work
+    given: [{ add: [practitioner, practitioner] }, { contact: practitioners-invited, with: first }]
+    rows:
+      - { then: { steps: { practitioners-invited: open } } }
+      - { when: { contact: practitioners-invited, with: second }, then: { steps: { practitioners-invited: met, practitioners-contributed: open } } }
+
+  papers-tabled:
+    name: The pack is owed before the meeting, but papers can be tabled instead
+    rules: [DU-M-02]
+    from: scoping-sent
+    rows:
+      - { then: { steps: { pack-shared: open } } }
+      - { when: { at: 2026-03-12, decide: rapid-review, option: none, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { rapid-review: met, pack-shared: not asked } } }
+
+  adult-terms:
+    name: The terms of reference of an adult's review are attached
+    rules: [DU-G-08]
+    from: commissioned
+    rows:
+      - { when: { do: terms-of-reference }, then: { steps: { terms-of-reference: met } } }
+      - { when: { do: terms-of-reference, without: review-terms }, then: { refused: [DU-G-08] } }
 
   duty-after-a-death:
     name: An adult's death is reviewed if it resulted from abuse or neglect and agencies could have worked together better
@@ -434,15 +484,22 @@ examples:
 
   asked-and-only-warned:
     name: A referral is accepted with a warning if the adult has no care needs or there is no concern about joint working
-    rules: [DU-E-05, DU-E-06]
+    rules: [DU-E-05]
     review: safeguarding-adult-review
     rows:
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { care-needs: no } }, then: { marked: { note: [DU-E-05] } } }
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: care-needs }, then: { marked: { note: [DU-E-05] } } }
-      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { working-concern: no } }, then: { marked: { note: [DU-E-06] } } }
-      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: working-concern }, then: { marked: { note: [DU-E-06] } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { working-concern: no } }, then: { marked: { note: [DU-E-05] } } }
+      - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: working-concern }, then: { marked: { note: [DU-E-05] } } }
 
 # An adult's case: intake and scoping
+
+  single-agency-notice:
+    name: An agency gives notice of its own review, and the SAR Panel is told
+    rules: [DU-E-09, DU-F-05]
+    review: single-agency-review
+    when: { at: 2026-03-02, by: hospitals, refer: single-agency-review }
+    then: { steps: { panel-told: open }, tells: { panel-told: [SAR Panel] } }
 
   incomplete:
     name: An incomplete referral is returned to the referrer, stating what is missing
@@ -478,7 +535,7 @@ examples:
 
   signed-off-for-scoping:
     name: Scoping goes out once the Independent Chair has signed the referral off
-    rules: [DU-F-07]
+    rules: [DU-F-07, DU-A-10]
     from: screened
     given: [{ endorse: panel-chair-screening, outcome: agrees }]
     rows:
@@ -489,7 +546,7 @@ examples:
 
   who-screens:
     name: No one can screen a referral in place of the Business Manager
-    rules: [DU-F-07]
+    rules: [DU-F-07, DU-A-09]
     from: adult-referred
     when: { decide: screening, option: complete, by: sar-panel-chair }
     then: { refused: [DU-F-07] }
@@ -526,7 +583,7 @@ examples:
 
   panel-recommends:
     name: The panel, led by its chair, makes a recommendation with reasons, and the case goes to the Independent Chair
-    rules: [DU-I-04, DU-I-05]
+    rules: [DU-I-04, DU-I-05, DU-A-02, DU-E-09]
     from: scoping-out
     given: [{ at: 2026-04-10, involve: [housing] }]
     rows:
@@ -558,7 +615,7 @@ examples:
 
   chair-decides:
     name: Only the Independent Chair decides, with reasons, and need not follow the panel
-    rules: [DU-I-04, DU-I-05]
+    rules: [DU-I-04, DU-I-05, DU-A-10, DU-E-07]
     from: recommended
     rows:
       - { when: { at: 2026-04-24, decide: sar-decision, option: sar }, then: { marked: { late: none }, steps: { family-told: open, terms-of-reference: open, reviewers-commissioned: open, referrer-told: open } } }
@@ -599,11 +656,13 @@ examples:
 
   said-at-the-decision:
     name: The family and the referrer are informed of the decision, and the Independent Chair informs the family
+    rules: [DU-A-10, DU-H-11, DU-K-05, DU-K-06]
     from: commissioned
     rows:
       - { when: { do: family-told }, then: { tells: { family-told: [the family], referrer-told: [the agency that referred] } } }
       - { when: { do: family-told, by: dudley-council }, then: { refused: [DU-H-11] } }
       - { when: { do: referrer-told } }
+      - { when: { do: family-told, by: partnership-chair }, then: { steps: { family-told: met } } }
 
   nothing-told-before-the-decision:
     name: Informing the referrer or family before the decision needs a reason, and terms of reference cannot be drafted yet
@@ -633,7 +692,7 @@ examples:
 
   author-of-a-practice-review:
     name: The safeguarding partners appoint the author of a practice review
-    rules: [DU-R-01]
+    rules: [DU-R-01, DU-B-05]
     from: reviewer-at-work
     given: [{ candidate: ann, amount: 6000 }]
     when: { choose: ann }
@@ -647,14 +706,14 @@ examples:
 
   meeting-by-video:
     name: A meeting held only by video needs a reason
-    rules: [DU-D-01]
+    rules: [DU-D-01, DU-A-11]
     from: meeting-day
     when: { decide: rapid-review, option: cspr, present: { rapid-review-meeting/local-authority: remote, rapid-review-meeting/health: remote, rapid-review-meeting/police: remote } }
     then: { marked: { note: [DU-C-01, DU-D-01] } }
 
   reviewer-of-this-review:
     name: The reviewer who is commissioned carries out the interviews
-    rules: [DU-R-02]
+    rules: [DU-R-02, DU-B-04, DU-S-04]
     from: commissioned
     given: [{ candidate: ann, amount: 6000 }, { choose: ann }, { do: first-meeting }]
     rows:
@@ -688,12 +747,32 @@ examples:
 
   panel-meets-monthly:
     name: The SAR Panel meets monthly and records each time whether the review will be late
+    rules: [DU-B-04, DU-G-10, DU-H-07]
     from: commissioned
     rows:
-      - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-notice: open }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
+      - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: yes } }, then: { steps: { panel-meets: open, delay-explained: open, delay-notice: waits }, tells: { delay-notice: [the adult or their advocate, others who are concerned] } } }
       - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: no } }, then: { steps: { delay-notice: not asked } } }
       - { when: { at: 2026-09-28, do: panel-meets, without: sar-delayed }, then: { marked: { note: [DU-H-07] }, steps: { delay-notice: waits } } }
       - { when: { at: 2026-09-28, facts: { in-area: yes } }, then: { due: { DU-D-02: 2026-09-30 } } }
+      - { when: { at: 2026-09-28, do: panel-meets, answers: { sar-delayed: no, review-progress: On time., immediate-risks: None found., learning-to-share: Check addresses., reviewer-guidance: Meet the GP. } }, then: { marked: { note: none } } }
+
+  delay-explained:
+    name: The notice of a delay needs its reasons, and an update is then due every month
+    rules: [DU-H-07, DU-K-07, DU-S-03]
+    from: commissioned
+    given: [{ at: 2026-10-05, facts: { sar-delayed: yes } }]
+    rows:
+      - { when: { do: delay-explained, without: delay-reasons }, then: { refused: [DU-K-07] } }
+      - { when: { do: delay-notice }, then: { refused: [DU-H-07] } }
+      - { when: { do: delay-explained }, then: { steps: { delay-notice: open, delay-update: open }, due: { DU-S-03: 2026-11-05 } } }
+
+  delay-updates:
+    name: After one update on a delay, the next comes round
+    rules: [DU-S-03]
+    from: commissioned
+    given: [{ at: 2026-10-05, facts: { sar-delayed: yes } }, { do: delay-explained }]
+    when: { at: 2026-11-02, do: delay-update }
+    then: { steps: { delay-update: open }, due: { DU-S-03: 2026-12-05 } }
 
   no-delay-without-a-review:
     name: No notice of delay is needed if there is no review
@@ -701,7 +780,7 @@ examples:
     given: [{ facts: { sar-delayed: yes } }]
     rows:
       - { when: { decide: sar-decision, option: no-review }, then: { steps: { delay-notice: not asked } } }
-      - { when: { decide: sar-decision, option: sar }, then: { steps: { delay-notice: open } } }
+      - { when: { decide: sar-decision, option: sar }, then: { steps: { delay-explained: open } } }
       - { when: { do: delay-notice }, then: { refused: [DU-H-07] } }
 
   imrs-asked:
@@ -782,7 +861,7 @@ examples:
 
   panel-then-committee-then-board:
     name: The final draft goes from the panel to the committee and then to the Board
-    rules: [DU-I-07, DU-G-09]
+    rules: [DU-I-07, DU-G-09, DU-A-02, DU-G-10]
     from: with-the-panel
     rows:
       - { when: { endorse: committee-considers, outcome: supports }, then: { refused: [DU-I-07] } }
@@ -901,7 +980,7 @@ examples:
 
   published-and-taught:
     name: The target is seven months for publication and nine for the learning event
-    rules: [DU-H-20, DU-H-21]
+    rules: [DU-H-20, DU-H-21, DU-A-08]
     from: signed-off
     given: [{ do: shared-with-family }, { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }]
     rows:
@@ -923,7 +1002,7 @@ examples:
 
   what-an-audit-says:
     name: An audit must state who it is about, its scope, its timescale and its deadline
-    rules: [DU-A-06]
+    rules: [DU-A-06, DU-E-09]
     review: case-file-audit
     rows:
       - { when: { at: 2026-03-02, by: education, refer: case-file-audit, without: audit-of }, then: { refused: [DU-A-06] } }
@@ -968,6 +1047,8 @@ examples:
       - { when: { by: housing, do: returns, answer: return, without: impact }, then: { refused: [DU-T-07] } }
       - { when: { by: housing, do: returns, answer: nothing-held, without: [audit-answers, urgent-concerns, impact] }, then: { steps: { learning-event: open } } }
       - { when: { extend: returns, limit: DU-T-06, until: 2026-04-20 }, then: { due: { DU-T-06: 2026-04-20 } } }
+      - { when: { by: housing, do: returns, answer: return, answers: { impact: "Yes" } }, then: { refused: [input] } }
+      - { when: { by: housing, do: returns, answer: return, answers: { urgent-concerns: "Yes" } }, then: { refused: [input] } }
 
   same-questions:
     name: Every agency must answer all of the same questions, with more than a yes or no
@@ -1042,6 +1123,23 @@ examples:
       - { when: { do: on-website }, then: { refused: [DU-G-11] } }
       - { when: { do: executive-told }, then: { steps: { on-website: open } } }
 
+  audit-learning-published:
+    name: The learning from an audit is published
+    rules: [DU-O-04]
+    from: reported-on-a-child
+    given: [{ decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }, { do: executive-told }]
+    when: { do: on-website }
+    then: { steps: { on-website: met } }
+
+  good-practice-acknowledged:
+    name: Good practice that an audit finds goes to the Senior Management Team
+    rules: [DU-O-05]
+    from: audit-opened
+    given: [{ at: 2026-05-11, reach: audit-report }]
+    rows:
+      - { when: { do: audit-report, answers: { good-practice-found: yes } }, then: { steps: { practice-acknowledged: open }, tells: { practice-acknowledged: [Senior Management Team] } } }
+      - { when: { do: audit-report, answers: { good-practice-found: no } }, then: { steps: { practice-acknowledged: not asked } } }
+
   audit-plan:
     name: The Quality Assurance and Performance Sub Group, led by its chair, agrees the plan before work on it starts
     rules: [DU-I-11]
@@ -1054,7 +1152,7 @@ examples:
 
   audit-plan-followed:
     name: The leads report on the plan to the sub group's chair and to the group or board that ratified the findings
-    rules: [DU-N-02, DU-N-03]
+    rules: [DU-N-02, DU-N-03, DU-B-03]
     from: reported-on-a-child
     given: [{ decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }]
     rows:

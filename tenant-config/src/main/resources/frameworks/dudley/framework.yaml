@@ -17,6 +17,9 @@ changes: >-
   Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
   version or sends the draft back.
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
+  No reviewer is commissioned before the national Panel responds. A delayed review needs reasons and monthly updates.
+  Agencies can give notice of a single-agency review.
+  A date of becoming aware cannot be before the incident.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -89,7 +92,7 @@ facts:
   child-name: { name: Name of the child, takes: short text }
   born: { name: Date of birth, takes: date }
   incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
-  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, personal: no }
+  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
   died: { name: The child died, takes: yes or no, personal: no }
   seriously-harmed: { name: The child was seriously harmed, takes: yes or no, personal: no }
@@ -619,8 +622,9 @@ reviews:
         rule: DU-I-02
         says: The partnership informs the national Panel of its decision and awaits its endorsement before commissioning reviewers.
         cites: Framework, Child Safeguarding Practice Reviews
-        level: refuse unless a reason is given
-        assumed: There is no deadline for the Panel's response. A reason must be recorded to go ahead without it.
+        level: refuse
+        newly required: yes
+        assumed: There is no deadline for the Panel's response.
         outcomes:
           endorses: { name: Endorses the decision, then: goes on }
           accepts-as-complete: { name: Accepts the rapid review as the completed review, then: goes on, closes: yes }
@@ -666,7 +670,7 @@ reviews:
         rule: DU-G-05
         says: More detailed information is requested if the Rapid Review finds potential for learning and decides on a practice review or an alternative review.
         cites: "Framework, Initial Scoping"
-        level: refuse unless a reason is given
+        level: refuse
         assumed: Like commissioning a reviewer, this follows the national Panel's response. No further information is requested if the Panel accepts the rapid review as complete.
         set by case: The framework does not set a deadline.
       fuller-returned:
@@ -701,6 +705,8 @@ reviews:
         cites: Framework, Child Safeguarding Practice Reviews
         level: refuse
         set by case: The framework does not set a deadline.
+        asks:
+          review-method: { name: Which methodology was agreed?, takes: text, newly required: yes, rule: DU-G-06 }
       family-told: { duty: Family told about the review, task: Tell the family about the review, done: Family told about the review, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: business-manager, after: [reviewer-commissioned], rule: DU-S-02, for each: family member }
@@ -863,7 +869,7 @@ reviews:
         says: An adult in the area has died as a result of known or suspected abuse or neglect, and there is concern that agencies could have worked together more effectively.
         cites: Framework, Adult Legislation
         level: warn
-        assumed: An adult is a person aged 18 or over on the date of the incident. The referral asks about care and support needs, but answering no only gives a warning.
+        assumed: An adult is a person aged 18 or over on the date of the incident. The referral asks about care and support needs and about joint working, but answering no only gives a warning.
         strength: mandatory
         all of:
           - { fact: in-area }
@@ -877,7 +883,7 @@ reviews:
         says: An adult in the area has not died, but is known or suspected to have experienced serious abuse or neglect.
         cites: Framework, Adult Legislation
         level: warn
-        assumed: As written, this criterion does not require concern about how agencies worked together. The referral asks about it, but answering no only gives a warning.
+        assumed: As written, this criterion does not require concern about how agencies worked together.
         strength: mandatory
         all of:
           - { fact: in-area }
@@ -923,7 +929,7 @@ reviews:
           cites: Framework, Referrals
           level: refuse
         care-needs: { rule: DU-E-05, must be: yes }
-        working-concern: { rule: DU-E-06, must be: yes }
+        working-concern: { rule: DU-E-05, must be: yes }
         present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Screening, Agency returns, Decision, Review, Publication, Actions]
@@ -1199,6 +1205,27 @@ reviews:
             says: If the review is likely to take longer than six months, the adult or their advocate and others are given the reasons in writing and kept updated on progress.
             cites: Framework, Timescales
             level: remind
+          review-progress: { name: How is the review progressing?, takes: text }
+          immediate-risks: { name: "What immediate risks were identified, and how are they being addressed?", takes: text }
+          learning-to-share: { name: What learning can be shared now?, takes: text }
+          reviewer-guidance: { name: What guidance was given to the reviewer?, takes: text }
+      delay-explained:
+        duty: Reasons for the delay recorded
+        task: Record the reasons for the delay
+        done: Reasons for the delay recorded
+        event: the reasons for the delay were recorded
+        who: business-manager
+        when: { fact: sar-delayed }
+        after: [{ sar-decision: [sar, discretionary-sar] }]
+        newly required: yes
+        rule: DU-H-07
+        asks:
+          delay-reasons:
+            name: Why will the review take longer than six months?
+            hint: Use these reasons in the written notice.
+            takes: text
+            rule: DU-K-07
+        set by case: The framework does not set a deadline.
       delay-notice:
         duty: Written notice of a delay
         task: Send written notice of the delay
@@ -1206,11 +1233,23 @@ reviews:
         who: business-manager
         for each: family member
         when: { fact: sar-delayed }
-        after: [{ sar-decision: [sar, discretionary-sar] }]
+        after: [{ sar-decision: [sar, discretionary-sar] }, delay-explained]
         rule: DU-H-07
         also carries: [DU-S-03, DU-K-07]
         tells: [the adult or their advocate, others who are concerned]
         set by case: The framework does not set a deadline.
+      delay-update:
+        duty: Update on a delayed review
+        task: Update the adult or their advocate on progress
+        done: Update on progress given
+        who: business-manager
+        when: { fact: sar-delayed }
+        after: [delay-explained]
+        rule: DU-S-03
+        tells: [the adult or their advocate, others who are concerned]
+        limits: [{ every: month, of: delay-explained, until: sab-sign-off }]
+        asks:
+          progress-told: { name: What were they told about progress?, takes: text, rule: DU-S-03 }
       imrs-asked:
         duty: Individual management reviews requested
         task: Request individual management reviews
@@ -1579,6 +1618,30 @@ reviews:
         tells: learning-group
         set by case: The framework does not set a deadline.
 
+  single-agency-review:
+    name: Notice of a single-agency review
+    concept: single-agency learning
+    rule: DU-F-05
+    says: Cases that may need a Safeguarding Adult Review, and notice of any single-agency review, are referred immediately.
+    cites: Framework, Referrals
+    level: remind
+    assumed: The Business Manager passes the notice to the SAR Panel.
+    tests: {}
+    referral:
+      rule: DU-F-05
+      facts: [adult-name, born, incident-on]
+      asks:
+        own-review: { name: What is your agency reviewing?, takes: text, rule: DU-F-05 }
+    steps:
+      panel-told:
+        duty: SAR Panel notified of the review
+        task: Notify the SAR Panel of the review
+        done: SAR Panel notified of the review
+        who: business-manager
+        rule: DU-F-05
+        tells: sar-panel
+        set by case: The framework does not set a deadline.
+
   case-file-audit:
     name: Multi-Agency Case File Audit
     concept: audit
@@ -1644,6 +1707,8 @@ reviews:
             name: What immediate safeguarding concerns did you identify, who did you share them with, and when?
             takes: text
             or none: No immediate concerns
+            more than yes or no: yes
+            newly required: yes
             for: return
             rule: DU-T-09
             says: Any immediate safeguarding concerns must be shared promptly and recorded on the form.
@@ -1652,6 +1717,8 @@ reviews:
           impact:
             name: What evidence is there that your work improved outcomes for the child or adult?
             takes: text
+            more than yes or no: yes
+            newly required: yes
             for: return
             rule: DU-T-07
             says: Each agency provides evidence of the impact of its interventions on outcomes.
@@ -1983,6 +2050,7 @@ rules:
     says: The adult or their advocate is kept updated if a review is delayed.
     cites: Framework, Timescales
     level: remind
+    assumed: An update is due every month until the Board signs off the report.
   - rule: DU-S-04
     says: A Safeguarding Adult Review includes interviews or meetings with key people.
     cites: Framework, Timescales
@@ -2004,7 +2072,7 @@ rules:
   - rule: DU-K-07
     says: The adult or their advocate, and others, are given the reasons for any delay in writing.
     cites: Framework, Timescales
-    level: remind
+    level: refuse
   - rule: DU-M-04
     says: All information shared for a practice review is strictly confidential and shared securely.
     cites: Framework, Child Safeguarding Practice Reviews
@@ -2061,6 +2129,16 @@ rules:
     says: An extraordinary meeting may be held by telephone or video only where this is essential to meet the timescales.
     cites: Framework, Setting the date
     level: warn
+  - { rule: DU-M-02, says: "Papers are shared before the meeting where possible, but may be tabled.", cites: "Framework, Documentation", level: inform }
+  - { rule: DU-I-03, says: "The national Panel may accept a rapid review as the completed review.", cites: "Framework, Sharing the outcome", level: inform }
+  - { rule: DU-G-10, says: "The SAR Panel reviews progress, addresses immediate risks, identifies learning, guides the reviewer and reviews drafts.", cites: "Framework, Timescales", level: inform }
+  - { rule: DU-G-07, says: "For a practice review, the Business Unit collates further information from partners if it is needed.", cites: "Framework, Child Safeguarding Practice Reviews", level: inform }
+  - { rule: DU-F-11, says: "The local authority's notification is separate from the referral.", cites: "Framework, Documentation", level: inform }
+  - { rule: DU-E-09, says: "The partnership holds practice reviews, alternative reviews, adult reviews and audits, and notes single-agency reviews.", cites: "Framework, Contents", level: inform }
+  - { rule: DU-B-05, says: "The safeguarding partners commission the reviewer of a practice review.", cites: "Framework, Child Safeguarding Practice Reviews", level: inform }
+  - { rule: DU-B-04, says: "A Safeguarding Adult Review has an independent reviewer, who is guided by the SAR Panel.", cites: "Framework, Timescales", level: inform }
+  - { rule: DU-A-10, says: "The Independent Chair signs off scoping, reviews outcomes, agrees reviews and notifies families.", cites: "Framework, Referrals", level: inform }
+  - { rule: DU-A-09, says: "The Business Unit receives and screens referrals, and collates information.", cites: "Framework, Referrals", level: inform }
   - { rule: DU-E-12, says: "A rapid review is held for incidents that may lead to a national or local review.", cites: "Framework, Rapid Review", level: inform }
   - { rule: DU-L-05, says: "Agencies give priority to the scoping work.", cites: "Framework, Initial Scoping", level: inform }
   - { rule: DU-N-06, says: "Learning is turned into actions that bring lasting improvement.", cites: "Framework, Aims", level: inform }

@@ -5,7 +5,7 @@ partnership: kent
 examples:
   notified:
     name: Deadlines for a case notified on Wednesday 25 March 2026 allow for Easter, with the day of receipt as day 1
-    rules: [KE-H-01, KE-H-02, KE-H-03, KE-H-04, KE-H-05, KE-H-06, KE-H-07]
+    rules: [KE-H-01, KE-H-02, KE-H-03, KE-H-04, KE-H-05, KE-H-06, KE-H-07, KE-D-01]
     review: rapid-review
     facts:
       panel-notified: yes
@@ -25,6 +25,16 @@ examples:
         KE-H-05: 2026-04-13
         KE-H-06: 2026-04-15
         KE-H-07: 2026-04-16
+
+  aware-before-the-incident:
+    name: No one can become aware of an incident before it happens
+    rules: [KE-H-01]
+    review: rapid-review
+    facts: { panel-notified: yes, incident-on: 2026-02-26 }
+    rows:
+      - { facts: { council-aware: 2026-02-26 09:00 }, when: { at: 2026-03-02, by: county-council, refer: rapid-review } }
+      - { facts: { council-aware: 2026-02-25 }, when: { at: 2026-03-02, by: county-council, refer: rapid-review }, then: { refused: [integrity] } }
+      - { facts: { panel-notified-on: 2026-02-25 }, when: { at: 2026-03-02, by: county-council, refer: rapid-review }, then: { refused: [integrity] } }
 
   outcome-due:
     name: Once decided, the outcome is due on day 15
@@ -134,13 +144,14 @@ examples:
 
   what-the-notification-holds:
     name: The notification must include the national reference and an initial assessment
-    rules: [KE-F-02, KE-F-03]
+    rules: [KE-F-02, KE-F-03, KE-E-03]
     review: rapid-review
     facts: { panel-notified: yes }
     rows:
       - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, without: national-reference }, then: { refused: [KE-F-02] } }
       - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, without: initial-assessment }, then: { refused: [KE-F-03] } }
       - { when: { at: 2026-03-25, by: county-council, refer: rapid-review } }
+      - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, answers: { long-term-impairment: It is too early to say. } } }
 
   only-the-council-tells-the-panel:
     name: Only the local authority notifies the national Panel
@@ -160,7 +171,7 @@ examples:
 
   requests:
     name: The Partnership Team asks each agency's single point of contact
-    rules: [KE-A-05, KE-L-05]
+    rules: [KE-A-05, KE-L-05, KE-A-04, KE-L-07]
     from: notified
     rows:
       - { when: { by: partnership-manager, do: summaries-requested }, then: { tells: { summaries-requested: [practice review single point of contact] }, steps: { summaries-requested: met }, unheld: { practice-review-contact: [] } } }
@@ -189,7 +200,7 @@ examples:
 
   summaries:
     name: Each agency involved must send its own summary, covering what the procedure requires
-    rules: [KE-L-01, KE-L-02]
+    rules: [KE-L-01, KE-L-02, KE-H-08, KE-L-08, KE-L-11]
     from: notified
     given:
       - { at: 2026-03-26, do: summaries-requested }
@@ -204,6 +215,8 @@ examples:
       - { when: { by: hospitals, do: agency-summaries, answer: summary, without: summary-recommendations }, then: { marked: { note: [KE-L-02] } } }
       - { when: { by: hospitals, do: agency-summaries, answer: not-involved }, then: { steps: { agency-summaries: open } } }
       - { when: { by: hospitals, do: agency-summaries, agency: education }, then: { refused: [KE-G-01] } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { sharing-decision: "Without consent, because the police are investigating." } }, then: { marked: { note: none } } }
+      - { when: { at: 2026-04-10, by: hospitals, do: agency-summaries, answer: summary }, then: { marked: { late: [KE-H-03] } } }
 
   death-forms:
     name: Child death forms can replace a summary only if the child died and they are detailed enough
@@ -264,7 +277,7 @@ examples:
 
   papers-at-the-meeting:
     name: Papers can be tabled at the meeting, and an outstanding return does not delay the decision
-    rules: [KE-G-01, KE-M-01, KE-M-06]
+    rules: [KE-G-01, KE-M-01, KE-M-06, KE-M-02]
     from: to-send-the-papers
     given:
       - { involve: [hospitals] }
@@ -274,13 +287,13 @@ examples:
 
   outcomes:
     name: A practice review, an alternative learning review, or neither
-    rules: [KE-I-03]
+    rules: [KE-I-03, KE-E-13]
     review: rapid-review
     then: { options: { decision: [lcspr, alternative, none] } }
 
   what-is-answered-with-a-decision:
     name: Questions that must be answered with every decision
-    rules: [KE-E-06, KE-E-07, KE-E-11, KE-I-03, KE-I-04, KE-G-03, KE-G-04, KE-L-06, KE-O-04]
+    rules: [KE-E-06, KE-E-07, KE-E-11, KE-I-03, KE-I-04, KE-G-03, KE-G-04, KE-L-06, KE-O-04, KE-E-13]
     from: to-decide
     rows:
       - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse], without: improvements }, then: { refused: [KE-E-06] } }
@@ -359,7 +372,7 @@ examples:
 
   board-chair-settles:
     name: Only the Executive Board's chair can resolve a disagreement
-    rules: [KE-J-01]
+    rules: [KE-J-01, KE-A-03]
     from: to-decide
     given: [{ disagree: decision }]
     rows:
@@ -375,7 +388,7 @@ examples:
 
   information-dispute:
     name: The group speaks with the agency's safeguarding lead first, and only then do the partners act
-    rules: [KE-J-02]
+    rules: [KE-J-02, KE-L-07]
     from: information-refused
     rows:
       - { when: { do: formal-action }, then: { refused: [KE-J-02] } }
@@ -383,6 +396,42 @@ examples:
       - { when: { decide: information-dispute, option: not-resolved, by: partnership-manager }, then: { refused: [KE-J-02] } }
       - { when: { decide: information-dispute, option: not-resolved, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { formal-action: open } } }
       - { when: { decide: information-dispute, option: resolved, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { formal-action: not asked } } }
+
+  legal-action:
+    name: The partners record legal action against an agency that withholds information
+    rules: [KE-J-03]
+    from: information-refused
+    given: [{ decide: information-dispute, option: not-resolved, present: [director-integrated, detective-superintendent, designated-nurse] }]
+    when: { do: formal-action, answers: { action-kind: legal-action } }
+    then: { steps: { formal-action: met } }
+
+  criteria-met-without-a-review:
+    name: The group may decide against a review although the criteria are met
+    rules: [KE-E-08]
+    from: to-decide
+    when: { decide: decision, option: none, present: [director-integrated, detective-superintendent, designated-nurse], answers: { improvements: yes } }
+    then: { tests: { KE-E-06: yes }, steps: { decision: met, reviewer-commissioned: not asked } }
+
+  method-agreed:
+    name: The group records the method and why it suits the case
+    rules: [KE-G-07, KE-G-08, KE-I-07]
+    from: to-decide
+    given: [{ decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }]
+    rows:
+      - { when: { do: method-agreed }, then: { steps: { method-agreed: met } } }
+      - { when: { do: method-agreed, by: hospitals }, then: { refused: [KE-I-07] } }
+      - { when: { do: method-agreed, without: review-method }, then: { refused: [KE-G-07] } }
+      - { when: { do: method-agreed, without: method-reach }, then: { marked: { note: [KE-G-08] } } }
+
+  board-hears-the-response:
+    name: The national Panel's response is recorded and the Executive Board is told of it
+    rules: [KE-K-04, KE-Q-02]
+    from: outcome-due
+    given: [{ do: board-informed }, { do: outcome-to-panel }]
+    rows:
+      - { then: { steps: { board-informed: met, panel-responded: open }, tells: { panel-responded: [Executive Board] } } }
+      - { when: { do: panel-responded, answers: { panel-response: disagrees, panel-feedback: Say more about the father. } }, then: { steps: { panel-responded: met }, marked: { note: none } } }
+      - { when: { do: panel-responded, without: panel-feedback }, then: { marked: { note: [KE-Q-02] } } }
 
   no-information-dispute:
     name: A dispute cannot be raised before information is requested, or if it was provided
@@ -445,13 +494,13 @@ examples:
     then: { quorum: not set, missing: [the health partner] }
 
   below-notification:
-    name: A partner can refer a case that is not notifiable to the Practice Review Group
-    rules: [KE-E-10, KE-I-08]
+    name: Any agency can refer a case that is not notifiable to the Practice Review Group
+    rules: [KE-E-10, KE-I-08, KE-E-09, KE-F-04, KE-F-05]
     review: practice-review
     facts: { panel-notified: no, abuse: neither }
     rows:
       - { when: { at: 2026-03-25, by: icb, refer: practice-review }, then: { steps: { decision: open }, options: { decision: [lcspr, alternative, none] } } }
-      - { when: { at: 2026-03-25, by: hospitals, refer: practice-review }, then: { refused: [KE-E-10] } }
+      - { when: { at: 2026-03-25, by: hospitals, refer: practice-review }, then: { steps: { decision: open } } }
       - { when: { at: 2026-03-25, by: icb, refer: practice-review, without: why-criteria }, then: { refused: [KE-E-10] } }
       - { facts: { panel-notified: yes }, when: { at: 2026-03-25, by: icb, refer: practice-review }, then: { refused: [KE-I-08] } }
 
@@ -463,7 +512,7 @@ examples:
 
   practice-review-group-decides:
     name: The Practice Review Group decides after considering the same eight questions
-    rules: [KE-I-08]
+    rules: [KE-I-08, KE-E-09]
     from: below-notification-referred
     rows:
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health] }, then: { steps: { decision: met }, quorum: not set, vote: not set } }
@@ -538,7 +587,7 @@ examples:
 
   who-is-told-afterwards:
     name: Who is notified once the group has decided
-    rules: [KE-K-02, KE-K-04, KE-I-06]
+    rules: [KE-K-02, KE-K-04, KE-I-06, KE-A-03]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel }]
     then:
@@ -583,7 +632,7 @@ examples:
 
   alternative-review-is-overseen:
     name: The group also commissions and oversees an alternative learning review
-    rules: [KE-B-04]
+    rules: [KE-B-04, KE-G-10]
     from: notified
     given: [{ at: 2026-04-15, reach: outcome-to-panel, taking: { decision: alternative } }]
     then: { steps: { reviewer-commissioned: open, terms-drafted: open, action-plans: waits, published: waits } }
@@ -597,13 +646,14 @@ examples:
 
   final-report:
     name: The final report must include the improvements and the underlying reasons
-    rules: [KE-G-12]
+    rules: [KE-G-12, KE-E-14]
     from: notified
     given: [{ at: 2026-09-01, reach: final-report }]
     rows:
       - { when: { do: final-report }, then: { steps: { final-report: met } } }
       - { when: { do: final-report, without: improvements-summary }, then: { refused: [KE-G-12] } }
       - { when: { do: final-report, without: underlying-reasons }, then: { refused: [KE-G-12] } }
+      - { when: { do: final-report, answers: { errors-referred: The medical director. } }, then: { steps: { final-report: met } } }
 
   not-before-a-reviewer:
     name: There is no final report before a reviewer is commissioned, and no recommendation before the report
@@ -639,7 +689,7 @@ examples:
 
   nothing-before-declaring:
     name: Participants cannot see a case until they have made both declarations
-    rules: [KE-M-03, KE-M-04]
+    rules: [KE-M-03, KE-M-04, KE-A-06]
     from: notified
     given: [{ at: 2026-03-26 09:00, access: declared, person: designated-nurse, declarations: [no-conflict] }]
     then:
@@ -807,7 +857,7 @@ examples:
 
   plans:
     name: Every recommendation has an action, and progress is reported to the partners
-    rules: [KE-N-01, KE-N-02, KE-N-03]
+    rules: [KE-N-01, KE-N-02, KE-N-03, KE-A-04]
     from: report-finished
     given: [{ do: recommendations-made }]
     rows:
@@ -817,7 +867,7 @@ examples:
 
   published-unless:
     name: The report is published, or the partners record why not and which improvements will be published
-    rules: [KE-P-01, KE-P-02, KE-P-05]
+    rules: [KE-P-01, KE-P-02, KE-P-05, KE-G-10, KE-P-07]
     from: report-finished
     rows:
       - { when: { decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse], without: [why-no-report, improvements-published] }, then: { steps: { publication: met, publication-told: open, published: open }, tells: { publication-told: [Child Safeguarding Practice Review Panel] } } }
@@ -841,6 +891,8 @@ examples:
       - { when: { do: published, answers: { harms-nobody: no } }, then: { refused: [KE-P-06] } }
       - { when: { do: published, without: harms-nobody }, then: { refused: [KE-P-06] } }
       - { when: { do: published, without: can-be-read-until }, then: { refused: [KE-P-04] } }
+      - { name: A year to the day, when: { do: published, answers: { can-be-read-until: 2027-09-01 } } }
+      - { name: Less than a year, when: { do: published, answers: { can-be-read-until: 2027-08-30 } }, then: { refused: [KE-P-04] } }
 
 # After a practice review of the Practice Review Group
 
@@ -912,7 +964,7 @@ examples:
 
   the-childs-experience:
     name: The reviewer writes an account of the child's experience
-    rules: [KE-S-04]
+    rules: [KE-S-04, KE-G-08]
     from: report-finished
     rows:
       - { then: { steps: { childs-account: open } } }
@@ -997,3 +1049,5 @@ examples:
       - { when: { do: published, answers: { harms-nobody: no } }, then: { refused: [KE-P-06] } }
       - { when: { do: published, without: harms-nobody }, then: { refused: [KE-P-06] } }
       - { when: { do: published, without: can-be-read-until }, then: { refused: [KE-P-04] } }
+      - { name: A year to the day, when: { do: published, answers: { can-be-read-until: 2027-09-01 } } }
+      - { name: Less than a year, when: { do: published, answers: { can-be-read-until: 2027-08-30 } }, then: { refused: [KE-P-04] } }

@@ -14,6 +14,8 @@ changes: >-
   version or sends the draft back. The case report is compiled from the agency summaries.
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
   An alternative learning review is commissioned, overseen and published in the same way as a practice review, without the 6-month limit.
+  Any agency can refer a case to the Practice Review Group. The group records the method for each review.
+  A date of becoming aware cannot be before the incident.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
@@ -89,9 +91,9 @@ facts:
   child-name: { name: Name of the child, takes: short text }
   born: { name: Date of birth, takes: date }
   incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
-  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, personal: no }
+  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
   panel-notified: { name: The local authority has notified the national Panel, takes: yes or no, personal: no }
-  panel-notified-on: { name: Date the national Panel was notified, hint: "If you leave this blank, we will use the date of this referral.", takes: date, personal: no }
+  panel-notified-on: { name: Date the national Panel was notified, hint: "If you leave this blank, we will use the date of this referral.", takes: date, not before: incident-on, newly required: yes, personal: no }
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
   died: { name: The child died, takes: yes or no, personal: no }
   seriously-harmed:
@@ -295,6 +297,7 @@ reviews:
           says: The notification includes an initial assessment of the key areas for the rapid review to consider.
           cites: Framework, Duty to notify
           level: refuse
+        long-term-impairment: { name: "Is any impairment likely to be long-term?", hint: "Consider this even if it is not obvious yet. A child who recovers may still have been seriously harmed.", takes: text }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions]
@@ -396,6 +399,7 @@ reviews:
             cites: Framework, Initial scoping
             level: refuse
             assumed: The Partnership Team decides this with the chair of the Rapid Review Group.
+          sharing-decision: { name: "Why are you sharing this, and is it with or without consent?", hint: "Share only what is needed, and separate fact from opinion. Tell the person if it is safe to do so.", takes: text, for: summary }
         limits:
           - rule: KE-H-03
             says: Agencies return their summaries within 9 days, by day 10.
@@ -449,6 +453,8 @@ reviews:
         after: [{ information-dispute: not-resolved }]
         rule: KE-J-02
         set by case: The framework does not set a deadline.
+        asks:
+          action-kind: { name: What action did the partners take?, one of: { legal-action: Legal action, other: Other formal action }, personal: no }
       papers-sent:
         duty: Report sent to the Rapid Review Group
         task: Send the papers to the Rapid Review Group
@@ -692,6 +698,23 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
+      method-agreed:
+        duty: Method agreed
+        task: Agree the method for the review
+        done: Method agreed
+        who: rapid-review-group
+        stage: Review
+        after: [{ decision: [lcspr, alternative] }]
+        needed until: report-sign-off
+        rule: KE-I-07
+        says: The safeguarding partners agree the method for a review through the Rapid Review Group.
+        cites: Framework, Conducting a review
+        level: refuse
+        assumed: The Practice Review Group agrees the method for its own cases.
+        asks:
+          review-method: { name: "Which method will be used, and why does it suit this case?", takes: text, rule: KE-G-07 }
+          method-reach: { name: How will it analyse frontline practice and organisational structures?, takes: text, rule: KE-G-08 }
+        set by case: The framework does not set a deadline.
       terms-drafted:
         duty: Terms of reference drafted
         task: Draft the terms of reference
@@ -806,6 +829,7 @@ reviews:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
           childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
+          errors-referred: { name: "Who was told of any errors or violations that the review found?", hint: "A review does not hold anyone to account. Pass these to the agency's own lines of accountability.", takes: text }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
@@ -1124,12 +1148,12 @@ reviews:
     referral:
       rule: KE-E-10
       facts: [child-name, born, incident-on, council-aware, panel-notified, abuse, died, seriously-harmed, place, normally-resident, looked-after]
-      by: [safeguarding-partner]
       asks:
         why-criteria:
           name: Why do you think the case meets the criteria for a practice review?
           takes: text
           rule: KE-E-10
+        long-term-impairment: { name: "Is any impairment likely to be long-term?", hint: "Consider this even if it is not obvious yet. A child who recovers may still have been seriously harmed.", takes: text }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Decision, Review, Publication, Actions]
@@ -1210,6 +1234,19 @@ reviews:
       family-contributed: { duty: Family contributions recorded, task: Record the family's contributions, done: Family contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-02, for each: family member }
       practitioners-invited: { duty: Practitioners invited to contribute, task: Invite the practitioners to contribute, done: Practitioners invited to contribute, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
       practitioners-contributed: { duty: Practitioner contributions recorded, task: Record the practitioners' contributions, done: Practitioner contributions recorded, who: partnership-manager, after: [{ decision: [lcspr, alternative] }], rule: KE-S-03, for each: practitioner }
+      method-agreed:
+        duty: Method agreed
+        task: Agree the method for the review
+        done: Method agreed
+        who: practice-review-group
+        stage: Review
+        after: [{ decision: [lcspr, alternative] }]
+        needed until: report-sign-off
+        rule: KE-I-07
+        asks:
+          review-method: { name: "Which method will be used, and why does it suit this case?", takes: text, rule: KE-G-07 }
+          method-reach: { name: How will it analyse frontline practice and organisational structures?, takes: text, rule: KE-G-08 }
+        set by case: The framework does not set a deadline.
       terms-drafted:
         duty: Terms of reference drafted
         task: Draft the terms of reference
@@ -1321,6 +1358,7 @@ reviews:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
           childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
+          errors-referred: { name: "Who was told of any errors or violations that the review found?", hint: "A review does not hold anyone to account. Pass these to the agency's own lines of accountability.", takes: text }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
@@ -1643,6 +1681,24 @@ rules:
     says: Institutional settings include children's homes, secure children's homes, other residential settings, custody and any other place of detention.
     cites: Framework, Criteria
     level: inform
+  - { rule: KE-P-07, says: "The national Panel is told of the decision on publication.", cites: "Framework, Strategic leadership and governance", level: inform }
+  - { rule: KE-M-02, says: "Papers are shared before the meeting where possible, but may be tabled.", cites: "Framework, Documentation", level: inform }
+  - { rule: KE-L-11, says: "Agencies share only what is needed, separate fact from opinion, share securely and record their reasons.", cites: "Framework, Information Sharing", level: inform }
+  - { rule: KE-L-08, says: "Information about a child or their family may be shared without consent where necessary.", cites: "Framework, Information Sharing", level: inform }
+  - { rule: KE-L-07, says: "The safeguarding partners have formal authority to request information for a review.", cites: "Framework, Information Sharing", level: inform }
+  - { rule: KE-J-03, says: "The safeguarding partners may take legal action if information is withheld without good reason.", cites: "Framework, Information Sharing", level: inform }
+  - { rule: KE-H-08, says: "Agencies share information within the timescale requested.", cites: "Framework, Information Sharing", level: inform }
+  - { rule: KE-G-10, says: "The Rapid Review Group commissions and oversees practice reviews and alternative learning reviews.", cites: "Framework, Strategic leadership and governance", level: inform }
+  - { rule: KE-F-05, says: "Others with functions relating to children should tell the safeguarding partners of any incident that may need a review.", cites: "Framework, Duty to notify", level: inform }
+  - { rule: KE-F-04, says: "Cases that need no notification to the national Panel are also referred online.", cites: "Framework, Criteria", level: inform }
+  - { rule: KE-E-14, says: "Reviews are for learning. Any errors or violations that they find go to the proper lines of accountability.", cites: "Framework, Purpose", level: inform }
+  - { rule: KE-E-13, says: "A rapid review can lead to a practice review, an alternative learning review or a recommendation for a national review.", cites: "Framework, Rapid Review meeting", level: inform }
+  - { rule: KE-E-09, says: "A case of local importance, such as good practice, poor practice or a near miss, may also have a practice review.", cites: "Framework, Criteria", level: inform }
+  - { rule: KE-A-06, says: "The partnership has an Independent Scrutineer.", cites: "Framework, Decision making", level: inform }
+  - { rule: KE-A-04, says: "The Partnership Team requests and collates information, sends the papers and monitors recommendations.", cites: "Framework, Appendix B", level: inform }
+  - { rule: KE-A-03, says: "The Executive Board delegates decisions to the Rapid Review Group and receives its reports. Its chair resolves disagreements.", cites: "Framework, Strategic leadership and governance", level: inform }
+  - { rule: KE-G-08, says: "The method analyses frontline practice and organisational structures, and can lead to recommendations that improve outcomes for children.", cites: "Framework, Conducting a review", level: warn }
+  - { rule: KE-G-07, says: "Reviews are systems based, and the method is chosen for each case.", cites: "Framework, Approach to reviews", level: refuse }
   - { rule: KE-D-01, says: "The Rapid Review Group is convened when the partnership learns that the council has notified a serious incident.", cites: "Framework, Strategic leadership and governance", level: inform }
   - { rule: KE-E-02, says: "Serious harm includes harm to physical health, and serious or long-term harm to mental health or development.", cites: "Framework, Duty to notify", level: inform }
   - { rule: KE-E-03, says: "Consider whether harm is likely to be long-term, even if that is not yet clear. A child who recovers may still have been seriously harmed.", cites: "Framework, Duty to notify", level: inform }

@@ -100,7 +100,7 @@ examples:
 
   panel-seats:
     name: The kind of case decides which director sits on the panel
-    rules: [MK-A-11]
+    rules: [MK-A-11, MK-A-12]
     review: child-rapid-review
     rows:
       - { facts: { subject: child, domestic-death: no }, then: { seats: { lcrp: [council-children, health, police] } } }
@@ -123,7 +123,7 @@ examples:
 
   chair-of-the-partnership:
     name: One of the three Delegated Safeguarding Partners chairs the partnership
-    rules: [MK-B-01]
+    rules: [MK-B-01, MK-A-02]
     when: { meet: mktsp, present: [director-adults] }
     then: { chair: [director-children, chief-superintendent, icb-chief-nurse] }
 
@@ -147,7 +147,7 @@ examples:
 
   serious-incident:
     name: A serious incident depends on abuse or neglect, a death or serious harm, and where it happened
-    rules: [MK-E-01]
+    rules: [MK-E-01, MK-E-15]
     review: child-rapid-review
     facts: { abuse: suspected, died: no, seriously-harmed: yes, place: our-area, normally-resident: no }
     rows:
@@ -243,7 +243,7 @@ examples:
 
   safeguarding-adult-review:
     name: All the criteria for a Safeguarding Adult Review must be met
-    rules: [MK-E-05]
+    rules: [MK-E-05, MK-E-15]
     review: adult-rapid-review
     facts: { adult-in-area: yes, place: our-area, care-needs: yes, worked-together: yes, abuse: suspected, died: yes, adult-abuse-serious: no, seriously-harmed: no }
     rows:
@@ -259,19 +259,29 @@ examples:
       - { facts: { abuse: neither }, then: { tests: { MK-E-05: no } } }
 
   rough-sleeper:
-    name: The death of a person known to sleep rough always leads to a Safeguarding Adult Review
-    rules: [MK-E-06]
+    name: The death of a person known to sleep rough cannot end in a learning exercise or no further action
+    rules: [MK-E-06, MK-E-16]
     review: adult-rapid-review
     facts: { died: yes, rough-sleeping: yes, place: our-area, abuse: neither, care-needs: no, worked-together: no }
     rows:
-      - { then: { tests: { MK-E-06: yes, MK-E-05: no }, options: { recommendation: [sar] } } }
+      - { then: { tests: { MK-E-06: yes, MK-E-05: no }, options: { recommendation: [sar, learning-complete] } } }
       - { facts: { rough-sleeping: no }, then: { tests: { MK-E-06: no }, options: { recommendation: [sar, cle, nfa, learning-complete] } } }
       - { facts: { died: no }, then: { tests: { MK-E-06: no }, options: { recommendation: [sar, cle, nfa, learning-complete] } } }
       - { facts: { place: elsewhere-in-england }, then: { tests: { MK-E-06: no }, options: { recommendation: [sar, cle, nfa, learning-complete] } } }
 
+  rough-sleeper-all-learned:
+    name: The panel needs a reason to stop short of a full review after the death of a person known to sleep rough
+    rules: [MK-E-06, MK-G-15]
+    from: adult-referred
+    given: [{ facts: { rough-sleeping: yes } }, { at: 2026-04-10, reach: recommendation }]
+    rows:
+      - { when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector] }, then: { refused: [MK-G-15] } }
+      - { when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector], why: Another review covered the same events. }, then: { marked: { overridden: [MK-G-15] }, steps: { recommendation: met } } }
+      - { when: { decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector], why: There is nothing to learn. }, then: { refused: [MK-E-06] } }
+
   domestic-homicide:
     name: A domestic homicide is the death of a person aged 16 or over from violence, abuse or neglect by someone close to them
-    rules: [MK-E-07]
+    rules: [MK-E-07, MK-E-15]
     review: domestic-homicide-rapid-review
     facts: { died: yes, born: 2010-02-26, died-on: 2026-02-26, violent-death: yes, by-whom: household, coercion: no, honour-based: no, suicide-after-abuse: no }
     rows:
@@ -308,6 +318,24 @@ examples:
       - { when: { by: education, refer: child-rapid-review } }
       - { when: { by: mkuh, agency: tvp, refer: child-rapid-review }, then: { refused: [authority] } }
 
+  relevant-agencies-refer:
+    name: Each kind of relevant agency can refer, and so can the council's children's social care
+    rules: [MK-A-31, MK-F-11]
+    facts: { subject: child }
+    rows:
+      - { when: { by: mkcc, refer: child-rapid-review } }
+      - { when: { by: education, refer: child-rapid-review } }
+      - { when: { by: oakhill, refer: child-rapid-review } }
+      - { when: { by: hmp-woodhill, refer: child-rapid-review } }
+      - { when: { by: mkuh, refer: child-rapid-review } }
+      - { when: { by: cnwl, refer: child-rapid-review } }
+      - { when: { by: probation, refer: child-rapid-review } }
+      - { when: { by: youth-justice, refer: child-rapid-review } }
+      - { when: { by: nhs-england, refer: child-rapid-review } }
+      - { when: { by: parish-councils, refer: child-rapid-review } }
+      - { when: { by: voluntary-sector, refer: child-rapid-review } }
+      - { when: { by: childrens-homes, refer: child-rapid-review } }
+
   a-referral-says-why:
     name: A referral without a reason is refused, whatever else is missing
     rules: [MK-F-10]
@@ -319,7 +347,7 @@ examples:
 
   which-review:
     name: "Each type of rapid review accepts only its own type of case: a child, an adult or a domestic homicide"
-    rules: [MK-G-01, MK-G-02, MK-G-03]
+    rules: [MK-G-01, MK-G-02, MK-G-03, MK-E-16]
     rows:
       - { facts: { subject: adult }, when: { refer: child-rapid-review }, then: { refused: [MK-G-01] } }
       - { facts: { subject: both }, when: { refer: child-rapid-review } }
@@ -346,7 +374,7 @@ examples:
 
   line-manager-first:
     name: A professional names the line manager and has their agreement before an adult's case is referred
-    rules: [MK-F-07]
+    rules: [MK-F-07, MK-M-01]
     facts: { subject: adult }
     rows:
       - { when: { by: cnwl, refer: adult-rapid-review, without: line-manager }, then: { refused: [MK-F-07] } }
@@ -369,6 +397,16 @@ examples:
         MK-H-08: 2026-03-23
         MK-H-13: 2026-03-23
       tests: { MK-E-07: yes }
+
+  aware-before-the-incident:
+    name: No one can become aware of an incident before it happens
+    rules: [MK-H-02]
+    review: child-rapid-review
+    facts: { subject: child, incident-on: 2026-02-26 }
+    rows:
+      - { facts: { council-aware: 2026-02-26 09:00 }, when: { at: 2026-03-02, by: mkcc, refer: child-rapid-review } }
+      - { facts: { council-aware: 2026-02-25 }, when: { at: 2026-03-02, by: mkcc, refer: child-rapid-review }, then: { refused: [integrity] } }
+      - { facts: { professional-aware: 2026-02-25 }, when: { at: 2026-03-02, by: mkcc, refer: child-rapid-review }, then: { refused: [integrity] } }
 
   late-referral:
     name: A referral made more than 24 hours after a professional became aware is accepted and marked late
@@ -460,13 +498,13 @@ examples:
 
   outcomes-of-a-childs-rapid-review:
     name: A child's rapid review can end in a practice review, a learning exercise, no further action or a finding that learning is complete
-    rules: [MK-I-01, MK-I-06]
+    rules: [MK-I-01, MK-I-06, MK-I-14]
     review: child-rapid-review
     then: { options: { recommendation: [lcspr, cle, nfa, learning-complete] } }
 
   outcomes-of-an-adults-rapid-review:
     name: An adult's rapid review can recommend a Safeguarding Adult Review in place of a practice review
-    rules: [MK-I-02, MK-I-06]
+    rules: [MK-I-02, MK-I-06, MK-I-14]
     review: adult-rapid-review
     facts: { rough-sleeping: no }
     then: { options: { recommendation: [sar, cle, nfa, learning-complete] } }
@@ -502,12 +540,32 @@ examples:
     when: { at: 2026-03-19, endorse: scrutineer, outcome: agrees, without: challenge }
     then: { steps: { recommendation: met, scrutineer: met, outcome-to-review-group: open, log-copied: open, national-panel-outcome: open, communications-and-legal: open, review-to-start: open } }
 
+  who-hears-the-outcome:
+    name: The outcome of a child's rapid review is sent to those who must hear it
+    rules: [MK-K-05, MK-K-06, MK-K-07, MK-K-08]
+    from: scrutineer-agrees
+    then:
+      due: { MK-H-13: 2026-03-23 }
+      steps: { national-panel-outcome: open, log-copied: open, communications-and-legal: open, review-to-start: open }
+      tells:
+        national-panel-outcome: [Child Safeguarding Practice Review Panel]
+        log-copied: [the chair of the Review Group, Child Safeguarding Practice Review Panel]
+        communications-and-legal: [MKCC Communications, MKCC Legal]
+        review-to-start: [Child Safeguarding Practice Review Panel, Lead Safeguarding Partners]
+
+  decided-again-after-a-challenge:
+    name: The panel may decide again after a challenge, and the scrutineer is then asked again
+    rules: [MK-I-07]
+    from: scrutineer-challenges
+    when: { decide: recommendation, option: cle, present: [director-children, icb-chief-nurse, detective-inspector] }
+    then: { steps: { recommendation: met, scrutineer: open } }
+
   scrutineer-challenges:
-    name: A challenge goes back to the panel
+    name: A challenge is recorded and the decision stands
     rules: [MK-I-07]
     from: recommendation-made
     when: { at: 2026-03-19, endorse: scrutineer, outcome: challenges }
-    then: { steps: { recommendation: returned, outcome-to-review-group: waits } }
+    then: { steps: { recommendation: met, scrutineer: met, outcome-to-review-group: open } }
 
   nobody-answers-for-the-scrutineer:
     name: Only the scrutineer agrees or challenges
@@ -571,7 +629,7 @@ examples:
 
   begun-by-the-team:
     name: Only the MK Together Team begins a rapid review and facilitates it
-    rules: [MK-G-05, MK-G-09]
+    rules: [MK-G-05, MK-G-09, MK-A-30]
     from: adult-referred
     rows:
       - { when: { by: tvp, do: begin }, then: { refused: [MK-G-05] } }
@@ -629,12 +687,12 @@ examples:
     then: { steps: { recommendation: met, scrutineer: open, outcome-to-review-group: waits, log-copied: waits, communications-and-legal: waits } }
 
   adult-scrutineer:
-    name: In an adult's case, the scrutineer's challenge must state what is challenged and goes back to the panel
+    name: In an adult's case, the scrutineer's challenge must state what is challenged, and the decision stands
     rules: [MK-I-07]
     from: adult-recommendation-made
     rows:
       - { when: { at: 2026-04-13, endorse: scrutineer, outcome: challenges, without: challenge }, then: { refused: [MK-I-07] } }
-      - { when: { at: 2026-04-13, endorse: scrutineer, outcome: challenges }, then: { steps: { recommendation: returned } } }
+      - { when: { at: 2026-04-13, endorse: scrutineer, outcome: challenges }, then: { steps: { recommendation: met, outcome-to-review-group: open } } }
       - { when: { at: 2026-04-13, endorse: scrutineer, outcome: agrees, without: challenge }, then: { steps: { recommendation: met, outcome-to-review-group: open, log-copied: open, communications-and-legal: open } } }
 
   adult-nothing-further:
@@ -692,12 +750,12 @@ examples:
         communications-and-legal: [MKCC Communications, MKCC Legal]
 
   domestic-homicide-scrutineer:
-    name: For a domestic homicide, the scrutineer's challenge must state what is challenged and goes back to the panel
+    name: For a domestic homicide, the scrutineer's challenge must state what is challenged, and the decision stands
     rules: [MK-I-07]
     from: domestic-homicide-recommended
     rows:
       - { when: { at: 2026-03-19, endorse: scrutineer, outcome: challenges, without: challenge }, then: { refused: [MK-I-07] } }
-      - { when: { at: 2026-03-19, endorse: scrutineer, outcome: challenges }, then: { steps: { recommendation: returned } } }
+      - { when: { at: 2026-03-19, endorse: scrutineer, outcome: challenges }, then: { steps: { recommendation: met, outcome-to-review-group: open } } }
       - { when: { at: 2026-03-19, endorse: scrutineer, outcome: agrees, without: challenge }, then: { steps: { recommendation: met, outcome-to-review-group: open, log-copied: open, communications-and-legal: open } } }
 
   domestic-homicide-nothing-further:
@@ -720,7 +778,7 @@ examples:
 
   who-settles:
     name: A panel disagreement is resolved by the Community Safety Partnership's chair, the partnership or the Lead Safeguarding Partners
-    rules: [MK-J-03, MK-J-01]
+    rules: [MK-J-03, MK-J-01, MK-U-02]
     rows:
       - { facts: { subject: adult, domestic-death: yes }, then: { settles: { recommendation: csp-chair } } }
       - { facts: { subject: adult, domestic-death: no }, then: { settles: { recommendation: mktsp } } }
@@ -751,7 +809,7 @@ examples:
 
   settled-by-the-partnership:
     name: The partnership resolves a panel disagreement on an adult's case at a quorate meeting chaired by a Delegated Safeguarding Partner
-    rules: [MK-J-03, MK-C-01, MK-B-01]
+    rules: [MK-J-03, MK-C-01, MK-B-01, MK-I-13]
     from: adult-referred
     given:
       - { at: 2026-04-08, reach: recommendation }
@@ -779,7 +837,7 @@ examples:
 
   seats-of-the-working-groups:
     name: Each agency on a working group has a member and a deputy
-    rules: [MK-A-13, MK-A-14, MK-A-16]
+    rules: [MK-A-13, MK-A-14, MK-A-16, MK-A-33]
     then:
       seats:
         assurance: [council-adults deputy, council-children deputy, public-health deputy, education deputy, police deputy, health deputy, mental-health deputy, hospital deputy, fire deputy, probation deputy, ambulance deputy]
@@ -826,7 +884,7 @@ examples:
 
   who-chairs:
     name: Each of the other groups is chaired by the role named in its terms of reference
-    rules: [MK-B-03, MK-B-04, MK-B-05, MK-B-06, MK-B-08]
+    rules: [MK-B-03, MK-B-04, MK-B-05, MK-B-06, MK-B-08, MK-A-09]
     rows:
       - { when: { meet: csp, present: [csp-chair] }, then: { chair: [csp-chair] } }
       - { when: { meet: hcp, present: [council-leader] }, then: { chair: [council-leader] } }
@@ -857,7 +915,7 @@ examples:
 
   not-past-the-team:
     name: A child's referral counts as the referral form, so the form does not need recording separately
-    rules: [MK-F-15, MK-H-01]
+    rules: [MK-F-15, MK-H-01, MK-M-02]
     from: child-referred
     then: { steps: { referral-form: met } }
 
@@ -933,7 +991,7 @@ examples:
 
   child-review-decided:
     name: Once the Review Group has the decision to hold a practice review, a reviewer can be appointed and terms of reference drafted
-    rules: [MK-G-10, MK-G-13, MK-B-09]
+    rules: [MK-G-10, MK-G-13, MK-B-09, MK-G-16]
     from: scrutineer-agrees
     when: { at: 2026-03-23, do: outcome-to-review-group }
     then:
@@ -956,7 +1014,7 @@ examples:
 
   best-value-first:
     name: The Review Group considers the quotes before the team appoints a candidate
-    rules: [MK-R-02, MK-R-03]
+    rules: [MK-R-02, MK-R-03, MK-A-30]
     from: child-review-decided
     given: [{ candidate: ann, amount: 5000 }]
     rows:
@@ -967,7 +1025,7 @@ examples:
 
   the-groups-choice-binds:
     name: Only the candidate whom the Review Group last chose can be appointed
-    rules: [MK-P-01]
+    rules: [MK-P-01, MK-I-11]
     from: child-review-decided
     given: [{ candidate: ann, amount: 5000 }, { candidate: bob, amount: 5000 }, { do: best-value, answers: { chosen-candidate: ann } }, { do: best-value, answers: { chosen-candidate: Bob } }]
     rows:
@@ -1040,7 +1098,7 @@ examples:
     rules: [MK-U-04]
     review: strategic-priority
     given: [{ at: 2026-03-02, by: mktsp/health, refer: strategic-priority }]
-    when: { decide: priority-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police] }
+    when: { decide: priority-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }
     then: { due: { MK-U-04: 2027-03-02 } }
 
   financial-risk-escalated:
@@ -1074,7 +1132,7 @@ examples:
 
   terms-of-reference:
     name: A quorate Review Group agrees the terms of reference and says which model is proportionate
-    rules: [MK-G-13]
+    rules: [MK-G-13, MK-A-29, MK-E-17]
     from: child-review-decided
     given: [{ reach: terms-of-reference }]
     rows:
@@ -1111,7 +1169,7 @@ examples:
 
   draft-sent-back:
     name: The Review Group can send a draft back
-    rules: [MK-I-10]
+    rules: [MK-I-10, MK-L-03]
     from: child-review-decided
     given: [{ reach: final-report }]
     when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police] }
@@ -1136,7 +1194,7 @@ examples:
 
   signed-off-by-a-quorate-group:
     name: A quorate Review Group signs off the final report; sign-off after six months is only flagged as past its target
-    rules: [MK-I-10, MK-H-14]
+    rules: [MK-I-10, MK-H-14, MK-A-29]
     from: child-review-decided
     given: [{ reach: final-report }]
     rows:
@@ -1179,7 +1237,7 @@ examples:
 
   not-published-before-the-partnership:
     name: No report is published before the partnership has considered it
-    rules: [MK-G-17]
+    rules: [MK-G-17, MK-A-04]
     from: report-signed-off
     given: [{ at: 2026-03-23, do: report-to-national-panel }]
     when: { at: 2026-04-02, do: publication }
@@ -1316,7 +1374,7 @@ examples:
 
   adult-report-published:
     name: A report on an adult is published as soon as the partnership has considered it
-    rules: [MK-G-17]
+    rules: [MK-G-17, MK-A-04]
     from: adult-report-signed-off
     given: [{ decide: partnership-considers, option: considered, present: [director-adults, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }]
     when: { do: publication }
@@ -1411,7 +1469,7 @@ examples:
 
   draft-commented-on:
     name: Signing off a report with an unanswered comment takes a reason
-    rules: [MK-I-10]
+    rules: [MK-I-10, MK-L-03]
     from: child-review-decided
     given: [{ at: 2026-03-23, reach: final-report }, { comment on: review-report }]
     when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
@@ -1486,7 +1544,7 @@ examples:
 
   something-to-learn-together:
     name: A near miss, an incident involving a group or the partners' agreement is enough on its own for a learning exercise
-    rules: [MK-E-09]
+    rules: [MK-E-09, MK-E-11]
     review: learning-exercise
     facts: { near-miss: no, group-incident: no, below-threshold: no }
     rows:
@@ -1497,7 +1555,7 @@ examples:
 
   exercise-referred:
     name: A learning exercise needs no rapid review, and starts with a decision on whether it is suitable for the Review Group
-    rules: [MK-G-04, MK-F-03]
+    rules: [MK-G-04, MK-F-03, MK-E-16]
     review: learning-exercise
     facts: { subject: adult, near-miss: yes, threshold-disputed: no }
     when: { at: 2026-03-02, by: cnwl, refer: learning-exercise }
@@ -1505,7 +1563,7 @@ examples:
 
   first-with-the-agencys-own-member:
     name: A referral for a learning exercise needs the agreement of the agency's Review Group member, and is refused if a statutory review may apply
-    rules: [MK-F-08, MK-F-09, MK-F-10, MK-E-10]
+    rules: [MK-F-08, MK-F-09, MK-F-10, MK-E-10, MK-M-03]
     rows:
       - { facts: { subject: adult, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, without: group-member }, then: { refused: [MK-F-08] } }
       - { facts: { subject: child, threshold-disputed: no }, when: { by: cnwl, refer: learning-exercise, without: group-member-agrees }, then: { refused: [MK-F-08] } }
@@ -1540,6 +1598,15 @@ examples:
       - { when: { by: cnwl, refer: learning-exercise, answers: { directed-by: lead-partners } } }
       - { when: { by: cnwl, refer: learning-exercise, answers: { directed-by: community-safety } } }
 
+  a-dispute-cannot-be-unsaid:
+    name: A referral for a learning exercise cannot replace a recorded dispute
+    rules: [MK-E-10]
+    from: child-referred
+    given: [{ facts: { threshold-disputed: yes, near-miss: yes } }]
+    rows:
+      - { when: { by: cnwl, refer: learning-exercise, answers: { threshold-disputed: no }, without: directed-by }, then: { refused: [integrity] } }
+      - { when: { by: cnwl, refer: learning-exercise, answers: { directed-by: lead-partners } } }
+
   another-threshold-bars-nothing:
     name: A disagreement on a different threshold does not stop a case going to the Review Group
     rules: [MK-E-10]
@@ -1564,21 +1631,21 @@ examples:
     given:
       - { facts: { threshold-disputed: yes, near-miss: yes } }
       - { disagree: threshold-dispute }
-      - { facts: { threshold-disputed: no } }
     rows:
       - { when: { by: cnwl, refer: learning-exercise, without: directed-by }, then: { refused: [MK-E-10], says: open disagreement } }
       - { when: { settle: threshold-dispute, option: learning-exercise, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }, then: { steps: { threshold-dispute: met } } }
 
   settled-and-referred:
-    name: Resolving the disagreement is enough to allow a referral for a learning exercise
+    name: After the disagreement is resolved, the referral for a learning exercise says who directed it
     rules: [MK-E-10]
     from: child-referred
     given:
       - { facts: { threshold-disputed: yes, near-miss: yes } }
       - { disagree: threshold-dispute }
       - { settle: threshold-dispute, option: learning-exercise, present: [mkcc-chief-executive, chief-constable, icb-chief-executive] }
-      - { facts: { threshold-disputed: no } }
-    when: { by: cnwl, refer: learning-exercise, without: directed-by }
+    rows:
+      - { when: { by: cnwl, refer: learning-exercise, without: directed-by }, then: { refused: [MK-E-10] } }
+      - { when: { by: cnwl, refer: learning-exercise, answers: { directed-by: lead-partners } } }
 
   death-not-facilitated-first:
     name: The rapid review of a domestic homicide is facilitated once it has begun
@@ -1592,7 +1659,7 @@ examples:
 
   learning-of-one-agency:
     name: The university hospital carries out a single-agency review
-    rules: [MK-E-13]
+    rules: [MK-E-13, MK-F-12]
     review: single-agency-learning
     facts: { subject: adult }
     given:
@@ -1600,9 +1667,9 @@ examples:
       - { involve: [mkuh] }
     rows:
       - { name: The threshold is still to be considered, then: { steps: { threshold-considered: open } } }
-      - { when: { by: mkuh, do: threshold-considered, answer: statutory-review }, then: { steps: { threshold-considered: met } } }
+      - { when: { by: mkuh, do: threshold-considered, answer: statutory-review }, then: { steps: { threshold-considered: met, referred-on: open } } }
       - { when: { by: mkuh, do: threshold-considered, answer: learning-exercise }, then: { steps: { threshold-considered: met } } }
-      - { when: { by: mkuh, do: threshold-considered, answer: not-met }, then: { steps: { threshold-considered: met } } }
+      - { when: { by: mkuh, do: threshold-considered, answer: not-met }, then: { steps: { threshold-considered: met, referred-on: not asked } } }
       - { name: Another agency cannot answer on its behalf, when: { by: cnwl, do: threshold-considered, agency: mkuh, answer: not-met }, then: { refused: [MK-E-13] } }
 
   suits-the-review-group:
@@ -1643,7 +1710,7 @@ examples:
 
   exercise-held:
     name: The Review Group holds the exercise, and learning follows
-    rules: [MK-G-12]
+    rules: [MK-G-12, MK-E-11]
     from: exercise-accepted
     given: [{ do: referral-to-members }, { involve: [cnwl] }, { do: agency-information, agency: cnwl }]
     rows:
@@ -1777,7 +1844,7 @@ examples:
 
   quorum-of-the-community-safety-partnership:
     name: Four of the five responsible authorities make a quorum; three plus eight other members do not
-    rules: [MK-C-02, MK-C-13]
+    rules: [MK-C-02, MK-C-13, MK-A-22]
     rows:
       - { when: { meet: csp, present: [police-area-commander, csp/council, csp/health, csp/fire] }, then: { quorum: quorate } }
       - { when: { meet: csp, present: [police-area-commander, csp/council, csp/health, csp-chair, csp/police-commissioner, csp/council-children, director-customer, csp/council-public-health, csp/voluntary-sector, csp/parish-councillor, csp/business] }, then: { quorum: not quorate } }
@@ -1827,7 +1894,7 @@ examples:
 
   votes-from-outside-the-room:
     name: The vote of a member who is not in the room is not recorded
-    rules: [MK-C-07]
+    rules: [MK-C-07, MK-D-12]
     rows:
       - { when: { meet: hcp, present: { council-leader: in the room, icb-chair: in the room, hcp/gp: remote } }, then: { refused: [MK-C-06] } }
       - { when: { meet: hcp, present: { council-leader: in the room, icb-chair: in the room, hcp/gp: remote }, silent: [hcp/gp] }, then: { vote: carried } }
@@ -1893,7 +1960,7 @@ examples:
 
   where-a-case-is-identified:
     name: A referral can say which of nine routes identified the case
-    rules: [MK-F-10]
+    rules: [MK-F-10, MK-E-12]
     rows:
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: strategy-meeting } } }
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: adult-risk-management } } }
@@ -1904,6 +1971,7 @@ examples:
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: patient-safety } } }
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: internal-review } } }
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: other } } }
+      - { facts: { subject: adult }, when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: adult-risk-management } } }
 
   each-agency-answers:
     name: An agency returns its information, sends a nil return or confirms that it was not involved
@@ -1988,7 +2056,7 @@ examples:
 
   programme-of-the-partnership:
     name: The partnership meets in four set months each year, and in person once a year
-    rules: [MK-D-03, MK-D-04]
+    rules: [MK-D-03, MK-D-04, MK-D-02]
     rows:
       - { when: { at: 2025-08-04, held: { mktsp: [2024-10-16 online, 2025-01-15 online, 2025-04-16 online, 2025-07-16 online] } }, then: { programme: { MK-D-03: by 2025-10-31, MK-D-04: by 2025-12-31 } } }
       - { when: { at: 2025-08-04, held: { mktsp: [2024-10-16 online, 2025-01-15, 2025-04-16 online, 2025-07-16 online, 2025-10-15 online] } }, then: { programme: { MK-D-03: set 2025-10-31, MK-D-04: kept } } }
@@ -2003,7 +2071,7 @@ examples:
 
   programme-of-the-groups:
     name: How often the Review, Assurance, Delivery and Child Death Groups meet
-    rules: [MK-D-14, MK-D-15, MK-D-16, MK-D-17]
+    rules: [MK-D-14, MK-D-15, MK-D-16, MK-D-17, MK-G-16]
     rows:
       - { when: { at: 2025-12-01, held: { review-group: [2025-01-21, 2025-03-18, 2025-05-20, 2025-07-22, 2025-09-16] } }, then: { programme: { MK-D-16: by 2025-12-31 } } }
       - { when: { at: 2025-12-01, held: { review-group: [2025-01-21, 2025-03-18, 2025-05-20, 2025-07-22, 2025-09-16, 2025-11-18] } }, then: { programme: { MK-D-16: kept } } }
@@ -2041,7 +2109,7 @@ examples:
 
   highlight-reports:
     name: Each working group sends a highlight report every quarter
-    rules: [MK-N-10]
+    rules: [MK-N-10, MK-A-09]
     rows:
       - { when: { at: 2024-11-04, fulfil: { review-highlights: 2024-10-07 } }, then: { duties: { review-highlights: kept, assurance-highlights: by 2024-12-31, delivery-highlights: by 2024-12-31, child-death-highlights: by 2024-12-31 } } }
       - { when: { at: 2025-01-06, fulfil: { assurance-highlights: 2024-10-07, delivery-highlights: 2024-10-07, child-death-highlights: 2024-10-07 } }, then: { duties: { review-highlights: "missed 2024-12-31, by 2025-03-31", assurance-highlights: by 2025-03-31, delivery-highlights: by 2025-03-31, child-death-highlights: by 2025-03-31 } } }
@@ -2287,7 +2355,7 @@ examples:
 
   actions-with-the-domestic-abuse-board:
     name: The domestic abuse board reports to the Delivery Group on the actions that sit with it
-    rules: [MK-N-06, MK-N-07]
+    rules: [MK-N-06, MK-N-07, MK-A-37]
     from: death-report-signed-off
     rows:
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: yes } }, then: { steps: { dasp-reports: open }, tells: { dasp-reports: [Delivery Group] } } }
@@ -2446,7 +2514,7 @@ examples:
 
   dispute-facilitated:
     name: The scrutineer facilitates a dispute only if the partners have no majority view
-    rules: [MK-J-04]
+    rules: [MK-J-04, MK-C-12]
     review: partner-dispute
     given: [{ by: icb-chief-nurse, refer: partner-dispute }]
     rows:

@@ -14,6 +14,10 @@ changes: >-
   Terms of reference, management reviews and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one
   version or sends the draft back.
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
+  A scrutineer's challenge no longer undoes a decision. A recorded dispute about a threshold cannot be replaced by a later referral.
+  The panel may stop short of a review of a rough sleeper's death if it gives a reason. Members of working groups need named deputies.
+  Three more relevant agencies are added. An agency whose own review meets a threshold is asked to refer the case.
+  A date of becoming aware cannot be before the incident.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -63,6 +67,9 @@ agencies:
   pcc: { name: Thames Valley Police and Crime Commissioner }
   healthwatch: { name: Healthwatch Milton Keynes }
   general-practice: { name: GP surgeries }
+  nhs-england: { name: NHS England }
+  parish-councils: { name: Town and parish councils }
+  childrens-homes: { name: Children's homes and fostering agencies }
 
 posts:
   mk-together-team: { name: MK Together Team, is: business-unit }
@@ -118,8 +125,8 @@ facts:
   subject-name: { name: Name of the person concerned, takes: short text }
   born: { name: Date of birth, takes: date }
   incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
-  professional-aware: { name: When a professional became aware, takes: date and time, event: a professional became aware, personal: no }
-  council-aware: { name: When the council became aware, takes: date and time, event: the council became aware, personal: no }
+  professional-aware: { name: When a professional became aware, takes: date and time, event: a professional became aware, not before: incident-on, newly required: yes, personal: no }
+  council-aware: { name: When the council became aware, takes: date and time, event: the council became aware, not before: incident-on, newly required: yes, personal: no }
   died: { name: The person died, takes: yes or no, personal: no }
   died-on: { name: Date of death, takes: date, event: the person died, personal: no }
   seriously-harmed:
@@ -159,7 +166,7 @@ facts:
     name: How the Community Safety Partnership was informed of the death
     one of: { police-notice: Written notification from the police, referral: Referral by another partner or agency }
     personal: no
-  threshold-disputed: { name: The partners disagree about whether the threshold for a serious incident notification or a Safeguarding Adult Review is met, takes: yes or no, personal: no }
+  threshold-disputed: { name: The partners disagree about whether the threshold for a serious incident notification or a Safeguarding Adult Review is met, takes: yes or no, stays yes: yes, newly required: yes, personal: no }
   other-threshold-disputed: { name: "The partners disagree about whether another threshold is met, such as for a Domestic Homicide Review", takes: yes or no, personal: no }
   directed-by:
     name: Who directed the referral to the Review Group?
@@ -316,13 +323,13 @@ bodies:
     cites: Handbook, Review terms of reference
     level: refuse
     seats:
-      council-adults: { name: Council (adults), agency: mkcc, deputy: yes }
-      council-children: { name: Council (children), agency: mkcc, deputy: yes }
-      police: { name: Police, agency: tvp, deputy: yes }
-      health: { name: Integrated care board, agency: icb, deputy: yes }
-      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, deputy: yes }
-      hospital: { name: University hospital, agency: mkuh, deputy: yes }
-      public-health: { name: Public health, agency: mkcc, deputy: yes }
+      council-adults: { name: Council (adults), agency: mkcc, named deputy: yes }
+      council-children: { name: Council (children), agency: mkcc, named deputy: yes }
+      police: { name: Police, agency: tvp, named deputy: yes }
+      health: { name: Integrated care board, agency: icb, named deputy: yes }
+      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, named deputy: yes }
+      hospital: { name: University hospital, agency: mkuh, named deputy: yes }
+      public-health: { name: Public health, agency: mkcc, named deputy: yes }
     chair:
       rule: MK-B-07
       says: The university hospital's Head of Safeguarding chairs the Review Group.
@@ -349,17 +356,17 @@ bodies:
     level: refuse
     assumed: Education is a member, represented by the council's Children's Services.
     seats:
-      council-adults: { name: Council (adults), agency: mkcc, deputy: yes }
-      council-children: { name: Council (children), agency: mkcc, deputy: yes }
-      public-health: { name: Public health, agency: mkcc, deputy: yes }
-      education: { name: "Education, by the council's Children's Services", agency: mkcc, deputy: yes }
-      police: { name: Police, agency: tvp, deputy: yes }
-      health: { name: Integrated care board, agency: icb, deputy: yes }
-      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, deputy: yes }
-      hospital: { name: University hospital, agency: mkuh, deputy: yes }
-      fire: { name: Fire and rescue, agency: bucks-fire, deputy: yes }
-      probation: { name: Probation, agency: probation, deputy: yes }
-      ambulance: { name: Ambulance service, agency: scas, deputy: yes }
+      council-adults: { name: Council (adults), agency: mkcc, named deputy: yes }
+      council-children: { name: Council (children), agency: mkcc, named deputy: yes }
+      public-health: { name: Public health, agency: mkcc, named deputy: yes }
+      education: { name: "Education, by the council's Children's Services", agency: mkcc, named deputy: yes }
+      police: { name: Police, agency: tvp, named deputy: yes }
+      health: { name: Integrated care board, agency: icb, named deputy: yes }
+      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, named deputy: yes }
+      hospital: { name: University hospital, agency: mkuh, named deputy: yes }
+      fire: { name: Fire and rescue, agency: bucks-fire, named deputy: yes }
+      probation: { name: Probation, agency: probation, named deputy: yes }
+      ambulance: { name: Ambulance service, agency: scas, named deputy: yes }
     chair:
       rule: MK-B-05
       says: The integrated care board's Director of Nursing Safeguarding and Vulnerabilities chairs the Assurance Group.
@@ -413,18 +420,18 @@ bodies:
     level: refuse
     assumed: CNWL has two members, one for the Campbell Centre and one for its mental health services.
     seats:
-      police: { name: Police, agency: tvp, deputy: yes }
-      council-adults: { name: Council (adults), agency: mkcc, deputy: yes }
-      council-children: { name: Council (children), agency: mkcc, deputy: yes }
-      public-health: { name: Public health, agency: mkcc, deputy: yes }
-      education: { name: "Education, by the council's Children's Services", agency: mkcc, deputy: yes }
-      health: { name: Integrated care board, agency: icb, deputy: yes }
-      campbell-centre: { name: "CNWL, Campbell Centre", agency: cnwl, deputy: yes }
-      mental-health: { name: "CNWL, mental health services", agency: cnwl, deputy: yes }
-      hospital: { name: University hospital, agency: mkuh, deputy: yes }
-      probation: { name: Probation, agency: probation, deputy: yes }
-      fire: { name: Fire and rescue, agency: bucks-fire, deputy: yes }
-      ambulance: { name: Ambulance service, agency: scas, deputy: yes }
+      police: { name: Police, agency: tvp, named deputy: yes }
+      council-adults: { name: Council (adults), agency: mkcc, named deputy: yes }
+      council-children: { name: Council (children), agency: mkcc, named deputy: yes }
+      public-health: { name: Public health, agency: mkcc, named deputy: yes }
+      education: { name: "Education, by the council's Children's Services", agency: mkcc, named deputy: yes }
+      health: { name: Integrated care board, agency: icb, named deputy: yes }
+      campbell-centre: { name: "CNWL, Campbell Centre", agency: cnwl, named deputy: yes }
+      mental-health: { name: "CNWL, mental health services", agency: cnwl, named deputy: yes }
+      hospital: { name: University hospital, agency: mkuh, named deputy: yes }
+      probation: { name: Probation, agency: probation, named deputy: yes }
+      fire: { name: Fire and rescue, agency: bucks-fire, named deputy: yes }
+      ambulance: { name: Ambulance service, agency: scas, named deputy: yes }
     chair:
       rule: MK-B-06
       says: The council's Director of Customer and Community Services chairs the Delivery Group. The police provide the vice-chair.
@@ -488,14 +495,14 @@ bodies:
     cites: Handbook, Child Death terms of reference
     level: refuse
     seats:
-      police: { name: Police, agency: tvp, deputy: yes }
-      public-health: { name: Public health, agency: mkcc, deputy: yes }
-      health: { name: Integrated care board, agency: icb, deputy: yes }
-      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, deputy: yes }
-      hospital: { name: University hospital, agency: mkuh, deputy: yes }
-      designated-doctor: { name: Designated Doctor for Child Deaths, held by: designated-doctor, deputy: yes }
-      coroner: { name: Coroner's Office, agency: coroner, deputy: yes }
-      ambulance: { name: Ambulance service, agency: scas, deputy: yes }
+      police: { name: Police, agency: tvp, named deputy: yes }
+      public-health: { name: Public health, agency: mkcc, named deputy: yes }
+      health: { name: Integrated care board, agency: icb, named deputy: yes }
+      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, named deputy: yes }
+      hospital: { name: University hospital, agency: mkuh, named deputy: yes }
+      designated-doctor: { name: Designated Doctor for Child Deaths, held by: designated-doctor, named deputy: yes }
+      coroner: { name: Coroner's Office, agency: coroner, named deputy: yes }
+      ambulance: { name: Ambulance service, agency: scas, named deputy: yes }
     chair:
       rule: MK-B-08
       says: The council's Director of Public Health chairs the Child Death Group.
@@ -611,20 +618,20 @@ bodies:
     assumed: Three councillors represent the political groups. They are the portfolio holder for adult services, the leader of the main opposition group and a member of the minority opposition group.
     seats:
       council-leader: { name: Leader of the council, agency: mkcc, held by: council-leader, is: councillor, deputy: yes, not if: [{ rule: MK-A-25, fact: chairs-scrutiny }, { rule: MK-A-27, deputies only: yes, none of: [{ fact: substitute-notified }] }] }
-      icb-chair: { name: Chair of the integrated care board, agency: icb, held by: icb-chair, deputy: yes }
-      health: { name: "Integrated care board's Chief Executive, or their representative", agency: icb, deputy: yes }
-      council-chief-executive: { name: Council's Chief Executive, agency: mkcc, held by: mkcc-chief-executive, deputy: yes }
-      council-adults: { name: Director of Adult Services, agency: mkcc, held by: director-adults, deputy: yes }
-      council-children: { name: Director of Children's Services, agency: mkcc, held by: director-children, deputy: yes }
-      council-public-health: { name: Director of Public Health, agency: mkcc, held by: director-public-health, deputy: yes }
-      hospital: { name: University hospital, agency: mkuh, deputy: yes }
-      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, deputy: yes }
-      gp: { name: General practice, deputy: yes }
-      area-commander: { name: Police Area Commander, agency: tvp, held by: police-area-commander, deputy: yes }
-      fire: { name: Fire and rescue, agency: bucks-fire, deputy: yes }
-      ambulance: { name: Ambulance service, agency: scas, deputy: yes }
-      healthwatch: { name: Healthwatch, agency: healthwatch, deputy: yes }
-      voluntary-sector: { name: Voluntary sector, agency: voluntary-sector, deputy: yes }
+      icb-chair: { name: Chair of the integrated care board, agency: icb, held by: icb-chair, named deputy: yes }
+      health: { name: "Integrated care board's Chief Executive, or their representative", agency: icb, named deputy: yes }
+      council-chief-executive: { name: Council's Chief Executive, agency: mkcc, held by: mkcc-chief-executive, named deputy: yes }
+      council-adults: { name: Director of Adult Services, agency: mkcc, held by: director-adults, named deputy: yes }
+      council-children: { name: Director of Children's Services, agency: mkcc, held by: director-children, named deputy: yes }
+      council-public-health: { name: Director of Public Health, agency: mkcc, held by: director-public-health, named deputy: yes }
+      hospital: { name: University hospital, agency: mkuh, named deputy: yes }
+      mental-health: { name: Central and North West London NHS Foundation Trust, agency: cnwl, named deputy: yes }
+      gp: { name: General practice, named deputy: yes }
+      area-commander: { name: Police Area Commander, agency: tvp, held by: police-area-commander, named deputy: yes }
+      fire: { name: Fire and rescue, agency: bucks-fire, named deputy: yes }
+      ambulance: { name: Ambulance service, agency: scas, named deputy: yes }
+      healthwatch: { name: Healthwatch, agency: healthwatch, named deputy: yes }
+      voluntary-sector: { name: Voluntary sector, agency: voluntary-sector, named deputy: yes }
       councillors:
         name: A councillor of each group
         agency: mkcc
@@ -1104,10 +1111,10 @@ reviews:
         says: The scrutineer agrees with or challenges the panel's recommendation before the case moves on.
         cites: Handbook, Appendix 4
         level: refuse unless a reason is given
-        assumed: A challenge is not a veto. It goes back to the panel, or to the person or group that resolved an escalation, for a response before day 15. If the scrutineer does not respond they are reminded, and the case can move on if a reason is recorded.
+        assumed: A challenge is not a veto. It is recorded and the decision stands, but whoever decided may decide again until the case moves on. If the scrutineer does not respond they are reminded, and the case can move on if a reason is recorded.
         outcomes:
           agrees: { name: Agrees, then: goes on }
-          challenges: { name: Challenges, then: goes back }
+          challenges: { name: Challenges, then: goes on, may be reconsidered: yes }
         silence means: waits
         asks:
           challenge: { name: What is your challenge?, takes: text, for: challenges, rule: MK-I-07 }
@@ -1568,6 +1575,15 @@ reviews:
     cites: Thresholds, Appendix 2
     level: refuse
     for: { fact: subject, is: [adult, both] }
+    prohibits:
+      no-full-review:
+        name: Ending with the rapid review after the death of a person known to be sleeping rough
+        rule: MK-G-15
+        says: The Review Group carries out a review when a person known to be sleeping rough has died.
+        cites: Handbook, Review terms of reference
+        level: refuse unless a reason is given
+        when: { all of: [{ fact: died }, { fact: rough-sleeping }, { fact: place, is: our-area }] }
+        steps: [{ recommendation: learning-complete }]
     tests:
       adult-review:
         name: Safeguarding Adult Review
@@ -1588,7 +1604,7 @@ reviews:
         says: A Safeguarding Adult Review must be carried out whenever a person known to be sleeping rough in the area has died.
         cites: Thresholds, Threshold
         level: refuse
-        assumed: No other outcome is allowed in these cases, even if the rapid review has identified all the learning.
+        assumed: The panel may still find that the rapid review has identified all the learning, if it records a reason. No other outcome is allowed.
         strength: mandatory
         all of: [{ fact: died }, { fact: rough-sleeping }, { fact: place, is: our-area }]
     referral:
@@ -1610,6 +1626,19 @@ reviews:
           says: A professional and their line manager first discuss the case and agree that the threshold is met.
           cites: Thresholds, Appendix 2
           level: refuse
+        identified-through:
+          name: Where was the case identified?
+          one of:
+            strategy-meeting: Strategy meeting
+            adult-risk-management: Adult risk management meeting
+            gold-silver: Gold or silver meeting
+            action-after-learning: Action after learning event
+            iopc: IOPC investigation
+            nhse: NHS England investigation
+            patient-safety: Patient safety incident investigation
+            internal-review: Internal incident review
+            other: Another meeting or review
+          personal: no
         present-safety: { name: "How is anyone who may still be at risk being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions, Impact]
@@ -1699,11 +1728,7 @@ reviews:
             counts as: no-further-action
             rule: MK-E-06
             when: { none of: [{ all of: [{ fact: died }, { fact: rough-sleeping }, { fact: place, is: our-area }] }] }
-          learning-complete:
-            name: The rapid review has captured all the learning
-            counts as: learning-complete
-            rule: MK-E-06
-            when: { none of: [{ all of: [{ fact: died }, { fact: rough-sleeping }, { fact: place, is: our-area }] }] }
+          learning-complete: { name: The rapid review has captured all the learning, counts as: learning-complete }
         if they disagree: threshold
         asks:
           reasons:
@@ -1726,7 +1751,7 @@ reviews:
         clock: Decision due
         milestone: Scrutiny
         rule: MK-I-07
-        outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes back } }
+        outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes on, may be reconsidered: yes } }
         silence means: waits
         asks: { challenge: { name: What is your challenge?, takes: text, for: challenges, rule: MK-I-07 } }
         limits: [{ rule: MK-H-12, by: day 14, of: referral }]
@@ -2154,7 +2179,7 @@ reviews:
         clock: Decision due
         milestone: Scrutiny
         rule: MK-I-07
-        outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes back } }
+        outcomes: { agrees: { name: Agrees, then: goes on }, challenges: { name: Challenges, then: goes on, may be reconsidered: yes } }
         silence means: waits
         asks: { challenge: { name: What is your challenge?, takes: text, for: challenges, rule: MK-I-07 } }
         limits: [{ rule: MK-H-12, by: day 14, of: referral }]
@@ -2672,6 +2697,17 @@ reviews:
             says: If no threshold is met, the agency must consider whether any of the learning is relevant to the partnership.
             cites: Thresholds, Single agency learning
             level: refuse
+        set by case: The policy does not set a deadline.
+      referred-on:
+        duty: Case referred for a review
+        task: Refer the case for a rapid review or a learning exercise
+        done: Case referred for a review
+        who: each involved agency
+        only who answered: [{ threshold-considered: [statutory-review, learning-exercise] }]
+        rule: MK-F-12
+        says: If a single-agency review finds that a threshold is met, the agency must refer the case in the agreed way.
+        cites: Thresholds, Single agency learning
+        level: remind
         set by case: The policy does not set a deadline.
       presented:
         duty: Report presented to the Assurance Group
@@ -3977,6 +4013,33 @@ rules:
     cites: Thresholds, Threshold
     level: inform
     assumed: Impairment of physical health is also included, as in the statutory definition.
+  - { rule: MK-A-26, says: "Core members of the Health and Care Partnership, other than councillors, must nominate deputies.", cites: "Handbook, Health and Care Partnership terms of reference", level: inform }
+  - { rule: MK-A-18, says: "Each agency on a working group names a deputy for its member.", cites: "Handbook, Working group terms of reference", level: inform }
+  - { rule: MK-M-03, says: "A Collaborative Learning Exercise is requested on its own form.", cites: "Thresholds, Appendix 4", level: inform }
+  - { rule: MK-M-02, says: "An incident is reported to the MK Together Team on the referral form.", cites: "Handbook, Appendix 4", level: inform }
+  - { rule: MK-M-01, says: "A Safeguarding Adult Review is requested on the referral form.", cites: "Thresholds, Appendix 2", level: inform }
+  - { rule: MK-L-03, says: "Members of the Review Group challenge submissions and the reviewer's work to reach the learning.", cites: "Handbook, Review terms of reference", level: inform }
+  - { rule: MK-I-14, says: "The panel decides the type of review for both children and adults.", cites: "Handbook, Arrangements for commissioning and publishing reviews", level: inform }
+  - { rule: MK-I-13, says: "The Safeguarding Partnership makes operational decisions, including decisions to commission reviews.", cites: "Handbook, Safeguarding Partnership terms of reference", level: inform }
+  - { rule: MK-I-11, says: "The Review Group chooses the reviewer from those who have expressed an interest.", cites: "Handbook, Review terms of reference", level: inform }
+  - { rule: MK-G-16, says: "The Review Group meets regularly to put the panel's decisions into effect.", cites: "Handbook, Appendix 4", level: inform }
+  - { rule: MK-F-11, says: "Children's Social Care refers directly to the MK Together Team.", cites: "Handbook, Appendix 4", level: inform }
+  - { rule: MK-E-17, says: "The model for each review must be appropriate and proportionate.", cites: "Handbook, Review terms of reference", level: inform }
+  - { rule: MK-E-16, says: "The Review Group oversees child, adult and domestic homicide reviews, reviews of rough sleepers' deaths and learning exercises.", cites: "Handbook, Working Groups", level: inform }
+  - { rule: MK-E-15, says: "A case is referred if a person died or was seriously harmed and the criteria for a statutory review may be met.", cites: "Handbook, Appendix 4", level: inform }
+  - { rule: MK-E-12, says: "The partners test cases against the criteria in their other meetings and investigations.", cites: "Thresholds, Threshold", level: inform }
+  - { rule: MK-E-11, says: "The Review Group carries out Collaborative Learning Exercises on near misses and on incidents involving joint working.", cites: "Thresholds, Purpose of a Collaborative Learning Exercise", level: inform }
+  - { rule: MK-D-12, says: "Core members of the Health and Care Partnership attend in person where possible.", cites: "Handbook, Health and Care Partnership terms of reference", level: inform }
+  - { rule: MK-A-37, says: "The Domestic Abuse Strategic Partnership Board is a separate board that can hold actions from a domestic homicide review.", cites: "Thresholds, Domestic Abuse Strategic Partnership Board", level: inform }
+  - { rule: MK-A-33, says: "The council's Children's Services represents education on the partnership and its working groups.", cites: "Handbook, Partnership working with Education", level: inform }
+  - { rule: MK-A-31, says: "The handbook names eleven kinds of relevant agency.", cites: "Handbook, Relevant Agencies", level: inform }
+  - { rule: MK-A-30, says: "The MK Together Team collects information, distributes papers, administers meetings and runs procurement.", cites: "Thresholds, MK Together Team", level: inform }
+  - { rule: MK-A-29, says: "The Review Group is the panel for a concise review that needs no separate panel.", cites: "Handbook, Review terms of reference", level: inform }
+  - { rule: MK-A-22, says: "A voting member of the Community Safety Partnership who cannot attend should send a deputy.", cites: "Handbook, Community Safety Partnership terms of reference", level: inform }
+  - { rule: MK-A-12, says: "The panel considers children's cases, adults' cases and domestic homicides.", cites: "Handbook, Arrangements for commissioning and publishing reviews", level: inform }
+  - { rule: MK-A-09, says: "Four working groups report to the Safeguarding Partnership, each chaired by its sponsor.", cites: "Handbook, Working Groups", level: inform }
+  - { rule: MK-A-04, says: "The Safeguarding Partnership is both the Safeguarding Adults Board and the partnership for children.", cites: "Handbook, Our safeguarding arrangements", level: inform }
+  - { rule: MK-A-02, says: "The Delegated Safeguarding Partners are the Director of Children's Services, the Chief Superintendent and the Chief Nurse.", cites: "Handbook, Specified roles", level: inform }
   - { rule: MK-A-10, says: "Members of working groups have the authority to decide, commit resources and challenge on behalf of their organisations.", cites: "Handbook, Working Groups", level: inform }
   - { rule: MK-A-32, says: "Relevant agencies engage with the partnership, contribute to its groups, follow its procedures and show their own safeguarding policies on request.", cites: "Handbook, Relevant Agencies", level: inform }
   - { rule: MK-A-34, says: "Each agency makes sure that its nominee has the time and seniority for the role.", cites: "Handbook, Working group terms of reference", level: inform }

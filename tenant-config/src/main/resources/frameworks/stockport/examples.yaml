@@ -5,7 +5,7 @@ partnership: stockport
 examples:
   form-a:
     name: A case is referred on Form A
-    rules: [ST-F-02]
+    rules: [ST-F-02, ST-F-01]
     review: case-referral
     facts: { scr-likely: no, incident-kind: critical-incident }
     when: { at: 2026-03-02, by: education-service, refer: case-referral }
@@ -13,7 +13,7 @@ examples:
 
   what-form-a-holds:
     name: What Form A must include
-    rules: [ST-E-02, ST-F-02, ST-F-03, ST-F-04, ST-F-09, ST-F-11]
+    rules: [ST-E-02, ST-F-02, ST-F-03, ST-F-04, ST-F-09, ST-F-11, ST-M-02]
     review: case-referral
     rows:
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, without: reason }, then: { refused: [ST-F-04] } }
@@ -27,12 +27,28 @@ examples:
 
   who-else-is-in-the-household:
     name: Full details are entered for each other household member, or the form says that none are known
-    rules: [ST-F-11]
+    rules: [ST-F-11, ST-F-08]
     review: case-referral
     rows:
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, answers: { family: none } } }
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, answers: { family: [{ name: Invented mother, born: not known, relationship: Mother, address: not known }, { name: Invented brother, born: 2016-04-01, relationship: Brother, address: Invented }] } } }
       - { when: { at: 2026-03-02, by: education-service, refer: case-referral, answers: { family: { name: Invented mother, relationship: Mother, address: not known } } }, then: { refused: [input], says: "entry 1: “Date of birth” has no answer" } }
+
+  child-and-referrer:
+    name: Form A takes the details of the child and of the referrer
+    rules: [ST-F-01, ST-F-05, ST-F-06, ST-F-07]
+    review: case-referral
+    facts: { also-known-as: Sam, born: 2016-04-01, incident-at: 2026-03-01 14:30, address: Invented, current-location: With an aunt, sex: female }
+    when: { at: 2026-03-02, by: housing, refer: case-referral, answers: { ethnic-group: white-irish, immigration-status: none-of-these, ofsted-told: no, referrer-contact: Invented office. } }
+    then: { marked: { note: none }, tests: { ST-F-10: yes } }
+
+  who-circulates:
+    name: Every referral goes to the Head of Safeguarding, who circulates it
+    rules: [ST-A-08]
+    from: form-a
+    rows:
+      - { when: { by: head-of-safeguarding, do: circulated }, then: { steps: { circulated: met } } }
+      - { when: { by: education-service, do: circulated }, then: { refused: [ST-G-10] } }
 
   death-or-incident:
     name: The form says whether it was a death or a critical incident
@@ -54,6 +70,7 @@ examples:
 
   criteria:
     name: It is recorded whether a Serious Case Review is likely, and what type of case it is
+    rules: [ST-E-01, ST-E-03, ST-E-04]
     review: case-referral
     rows:
       - { facts: { scr-likely: yes, case-kind: near-miss }, then: { tests: { ST-E-01: yes, ST-E-03: yes } } }
@@ -96,7 +113,7 @@ examples:
 
   not-before-circulation:
     name: The panel decides once the details have been circulated
-    rules: [ST-G-01]
+    rules: [ST-G-01, ST-G-10]
     from: form-a
     when: { at: 2026-03-10, decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
     then: { refused: [ST-I-01] }
@@ -114,13 +131,14 @@ examples:
 
   circulation:
     name: The panel's members are sent the details
-    rules: [ST-K-03]
+    rules: [ST-K-03, ST-G-10]
     from: form-a
     when: { do: circulated }
     then: { tells: { circulated: [Learning and Improvement Panel] }, steps: { agency-reports-asked: not asked, agency-reports: not asked, panel-decision: open } }
 
   likely-case:
     name: If a Serious Case Review is likely, agency reports are requested
+    rules: [ST-G-04]
     review: case-referral
     facts: { scr-likely: yes, incident-kind: death }
     when: { at: 2026-03-02, by: police-service, refer: case-referral }
@@ -128,6 +146,7 @@ examples:
 
   likely-case-reports:
     name: Agencies report, or say that they were not involved
+    rules: [ST-L-06]
     from: likely-case
     given: [{ do: agency-reports-asked }, { involve: [health-services, housing] }]
     rows:
@@ -136,9 +155,17 @@ examples:
 
   panel-day:
     name: The day of the panel
+    rules: [ST-E-09]
     from: form-a
     given: [{ at: 2026-03-20, reach: panel-decision }]
     then: { steps: { panel-decision: open }, options: { panel-decision: [scr-consideration, malr, other-form, no-review] } }
+
+  due-at-the-next-panel:
+    name: A case is due at the next panel in the calendar
+    rules: [ST-D-01]
+    from: form-a
+    when: { at: 2026-03-03, held: { learning-and-improvement-panel: [2026-04-14, 2026-06-09] } }
+    then: { due: { ST-D-01: "2026-04-14, not running" } }
 
   panel-decides:
     name: Only the panel decides the level of review
@@ -152,7 +179,7 @@ examples:
 
   what-the-panel-answers:
     name: Which questions the panel must answer, and which only raise a warning
-    rules: [ST-B-03, ST-G-08, ST-L-03]
+    rules: [ST-B-03, ST-G-08, ST-L-03, ST-A-05, ST-E-07]
     from: panel-day
     rows:
       - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: review-chair }, then: { refused: [ST-B-03] } }
@@ -174,12 +201,35 @@ examples:
     name: The panel puts the case forward to be considered for a Serious Case Review
     from: panel-day
     when: { decide: panel-decision, option: scr-consideration, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
-    then: { steps: { service-director-recommendation: open, chair-decision: waits, agency-checks: not asked, other-review-started: not asked } }
+    then: { steps: { consideration-meeting: open, service-director-recommendation: waits, chair-decision: waits, agency-checks: not asked, other-review-started: waits } }
+
+  consideration-panel:
+    name: After a panel chaired by the Head of Safeguarding, the consideration panel meets under the Service Director
+    rules: [ST-A-03, ST-B-01, ST-G-05]
+    from: serious
+    rows:
+      - { when: { decide: service-director-recommendation, option: scr-required }, then: { refused: [ST-I-02], says: comes first } }
+      - { when: { decide: consideration-meeting, option: criteria-met, present: [head-of-safeguarding, consideration-panel/members], chair: head-of-safeguarding }, then: { refused: [ST-A-03] } }
+      - { when: { decide: consideration-meeting, option: criteria-met, present: [service-director], without: consideration-reasons }, then: { refused: [ST-G-05] } }
+      - { when: { decide: consideration-meeting, option: criteria-not-met, present: [service-director] }, then: { steps: { service-director-recommendation: open } } }
+
+  one-meeting-for-a-likely-case:
+    name: A panel that the Service Director chaired is itself the consideration panel
+    rules: [ST-A-03]
+    from: likely-case
+    given: [{ at: 2026-03-20, reach: panel-decision }]
+    when: { decide: panel-decision, option: scr-consideration, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
+    then: { steps: { consideration-meeting: not asked, service-director-recommendation: open } }
+
+  considered:
+    name: The consideration panel has met
+    from: serious
+    when: { decide: consideration-meeting, option: criteria-met, present: [service-director, head-of-safeguarding] }
 
   recommendation-first:
     name: The Independent Chair decides after the Service Director has made a recommendation with reasons
     rules: [ST-I-02]
-    from: serious
+    from: considered
     rows:
       - { when: { decide: chair-decision, option: scr }, then: { refused: [ST-I-03], says: Service Director } }
       - { when: { decide: service-director-recommendation, option: scr-required }, then: { steps: { chair-decision: open } } }
@@ -190,12 +240,12 @@ examples:
 
   recommended:
     name: The Service Director has made a recommendation
-    from: serious
+    from: considered
     when: { decide: service-director-recommendation, option: scr-required }
 
   chair-decides:
     name: Only the Independent Chair makes the final decision, with reasons
-    rules: [ST-I-03]
+    rules: [ST-I-03, ST-A-11, ST-E-05, ST-E-09, ST-K-01, ST-K-02]
     from: recommended
     rows:
       - { when: { decide: chair-decision, option: scr }, then: { steps: { chair-decision: met, scr-commissioned: open, ofsted-and-panel-told: open, no-review-submitted: not asked, national-panel-scrutiny: not asked }, tells: { ofsted-and-panel-told: [Ofsted, SCR National Panel] } } }
@@ -203,6 +253,8 @@ examples:
       - { when: { decide: chair-decision, option: other-form }, then: { steps: { no-review-submitted: open, national-panel-scrutiny: open }, options: { chair-decision: [scr, other-form, no-scr] } } }
       - { when: { decide: chair-decision, option: scr, by: service-director }, then: { refused: [ST-I-03] } }
       - { when: { decide: chair-decision, option: scr, without: reasons }, then: { refused: [ST-I-03] } }
+      - { when: { decide: chair-decision, option: other-form }, then: { steps: { other-review-started: open } } }
+      - { when: { decide: chair-decision, option: other-form, without: method }, then: { refused: [ST-I-04] } }
 
   decided-against:
     name: The Independent Chair decided against a Serious Case Review
@@ -211,10 +263,10 @@ examples:
 
   national-panel:
     name: The national panel may overturn a decision against a review
-    rules: [ST-I-05]
+    rules: [ST-I-05, ST-Q-02]
     from: decided-against
     rows:
-      - { when: { endorse: national-panel-scrutiny, outcome: overturned }, then: { steps: { chair-decision: returned } } }
+      - { when: { endorse: national-panel-scrutiny, outcome: overturned }, then: { steps: { chair-decision: met, scr-commissioned: open, ofsted-and-panel-told: open } } }
       - { when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { chair-decision: met } } }
 
   overturned-for-good:
@@ -223,9 +275,9 @@ examples:
     from: decided-against
     given: [{ endorse: national-panel-scrutiny, outcome: overturned }]
     rows:
-      - { when: { decide: chair-decision, option: no-scr }, then: { refused: [ST-I-05] } }
-      - { when: { decide: chair-decision, option: other-form }, then: { refused: [ST-I-05] } }
-      - { when: { decide: chair-decision, option: scr }, then: { steps: { chair-decision: met, scr-commissioned: open } } }
+      - { when: { decide: chair-decision, option: no-scr }, then: { refused: [integrity] } }
+      - { when: { decide: chair-decision, option: other-form }, then: { refused: [integrity] } }
+      - { when: { do: scr-commissioned }, then: { steps: { scr-panel-agreed: open } } }
 
   scr-order:
     name: A Serious Case Review goes through its stages in order
@@ -260,6 +312,23 @@ examples:
       - { when: { do: scr-commissioned, without: lead }, then: { refused: [ST-B-04, input] } }
       - { when: { do: scr-commissioned }, then: { steps: { scr-panel-agreed: open } } }
 
+  scr-panel:
+    name: The members of a Serious Case Review panel are recorded
+    rules: [ST-A-04]
+    from: recommended
+    given: [{ decide: chair-decision, option: scr }, { do: scr-commissioned }]
+    rows:
+      - { when: { do: scr-panel-agreed, answers: { scr-panel-members: [{ name: Ann Example, agency: Housing }] } }, then: { marked: { note: none } } }
+      - { when: { do: scr-panel-agreed, without: scr-panel-members }, then: { marked: { note: [ST-A-04] } } }
+
+  scr-timescales:
+    name: The timescales that the review panel agrees become deadlines
+    rules: [ST-H-02]
+    from: recommended
+    given: [{ decide: chair-decision, option: scr }, { reach: scr-scope-agreed }]
+    when: { extend: scr-scope-agreed, limit: ST-H-02, until: 2026-05-20, by: board-administrator }
+    then: { due: { ST-H-02: 2026-05-20 } }
+
   scr-scope:
     name: The scope covers the method, the terms of reference and the interviews
     rules: [ST-G-02]
@@ -289,6 +358,7 @@ examples:
 
   publication-considered:
     name: Publication is considered, with reasons
+    rules: [ST-P-03]
     from: scr-carried-out
     given: [{ decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }]
     rows:
@@ -298,6 +368,7 @@ examples:
 
   other-form:
     name: The panel chooses another type of review
+    rules: [ST-E-05]
     from: panel-day
     when: { decide: panel-decision, option: other-form, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
     then: { steps: { method-endorsed: open, other-review-started: waits } }
@@ -312,9 +383,18 @@ examples:
       - { when: { endorse: method-endorsed, outcome: not-endorsed }, then: { steps: { panel-decision: returned, other-review-started: waits } } }
       - { when: { endorse: method-endorsed, outcome: endorsed, by: service-director }, then: { refused: [ST-I-04] } }
 
+  independent-author:
+    name: A review in another form may have an independent author or chair
+    rules: [ST-B-05]
+    from: other-form
+    given: [{ endorse: method-endorsed, outcome: endorsed }]
+    rows:
+      - { when: { do: other-review-started, answers: { independent-lead: Ann Example } }, then: { steps: { other-publication: open } } }
+      - { when: { do: other-review-started, without: independent-lead }, then: { marked: { note: none } } }
+
   method-chosen:
     name: The panel must name the method for another type of review
-    rules: [ST-I-04]
+    rules: [ST-I-04, ST-E-06]
     from: panel-day
     rows:
       - { when: { decide: panel-decision, option: other-form, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police], without: method }, then: { refused: [ST-I-04] } }
@@ -326,6 +406,7 @@ examples:
 
   malr:
     name: The panel decides on a Multi-Agency Learning Review
+    rules: [ST-I-08]
     from: panel-day
     when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
     then: { steps: { agency-checks: open, dates-circulated: open, chronologies: waits, findings: waits } }
@@ -361,7 +442,7 @@ examples:
 
   involved-by-its-answer:
     name: Only an agency that confirms it was involved must send a chronology
-    rules: [ST-G-03]
+    rules: [ST-G-03, ST-L-05]
     from: malr
     given: [{ do: dates-circulated }, { by: housing, do: agency-checks, answer: involved }, { by: probation, do: agency-checks, answer: not-involved }]
     rows:
@@ -435,7 +516,7 @@ examples:
 
   one-chronology:
     name: The combined chronology lists all agencies' events by date, with undated events last
-    rules: [ST-G-07]
+    rules: [ST-G-07, ST-M-05]
     from: chronologies-in
     then:
       drawn: { combined-chronology: [chronologies housing, chronologies police-service, chronologies health-services] }
@@ -458,7 +539,7 @@ examples:
 
   findings:
     name: The review panel agrees findings and recommendations, in a report or a summary
-    rules: [ST-G-09, ST-I-07, ST-N-01, ST-N-04, ST-N-06]
+    rules: [ST-G-09, ST-I-07, ST-N-01, ST-N-04, ST-N-06, ST-K-04]
     from: discussed
     rows:
       - { when: { do: findings, answer: review-report, answers: { panel-agreed: yes } }, then: { steps: { findings-reported: open, action-plan-circulated: open }, tells: { findings-reported: [Stockport Safeguarding Children Board], action-plan-circulated: [each involved agency] } } }
@@ -470,10 +551,11 @@ examples:
 
   days-set-by-case:
     name: Case-by-case deadlines are set by those authorised to set them, and no date is assumed
+    rules: [ST-A-09, ST-H-01, ST-H-03]
     from: malr
     rows:
       - { then: { due: { ST-H-01: no date, ST-H-03: not running } } }
-      - { when: { do: dates-circulated, answers: { chronologies-by: 2026-04-24 } }, then: { steps: { dates-circulated: met }, marked: { note: none } } }
+      - { when: { do: dates-circulated, answers: { chronologies-by: 2026-04-24 } }, then: { steps: { dates-circulated: met }, marked: { note: none }, due: { ST-H-03: "2026-04-24, no date" } } }
       - { name: Without the terms of reference, when: { do: dates-circulated, without: review-terms }, then: { refused: [ST-M-04] } }
       - { name: Circulating without a due date for chronologies is allowed but flagged, when: { do: dates-circulated, without: chronologies-by }, then: { marked: { note: [ST-H-03] } } }
       - { name: The administrator and the Head of Safeguarding can record an agency's reply on its behalf, when: { by: board-administrator, do: agency-checks, agency: housing, answer: not-involved, happened: 2026-03-20 } }
@@ -525,7 +607,7 @@ examples:
 
   who-represents-the-agency:
     name: An agency that was involved names its representative
-    rules: [ST-L-04]
+    rules: [ST-L-04, ST-A-05]
     from: malr
     rows:
       - { when: { by: housing, do: agency-checks, answer: involved }, then: { marked: { note: none } } }
@@ -534,6 +616,7 @@ examples:
 
   plan-circulated:
     name: The action plan has been sent to the agencies
+    rules: [ST-A-10]
     from: discussed
     given: [{ involve: [housing, police-service] }, { do: findings, answer: case-summary }]
     when: { do: action-plan-circulated }
@@ -600,7 +683,7 @@ examples:
 
   another-form-may-be-published:
     name: The Board chooses whether to publish a review in another form
-    rules: [ST-P-02]
+    rules: [ST-P-02, ST-I-09]
     from: other-form
     given: [{ reach: other-publication }]
     rows:

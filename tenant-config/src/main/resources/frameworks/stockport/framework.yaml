@@ -13,6 +13,8 @@ changes: >-
   Terms of reference and reports are attached as documents. Drafts can be sent for comment, and a sign-off names one version or sends the
   draft back.
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
+  A consideration panel meets if the Head of Safeguarding chaired the first panel. A Serious Case Review follows if the national panel
+  overturns a decision. Cases are due at the next panel, and chronologies on the date that was circulated.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -143,6 +145,21 @@ bodies:
     quorum: not set
     decides by: not set
     meetings: { rule: ST-D-01, at least: 1, in each: 2 months }
+
+  consideration-panel:
+    name: Serious Case Review Consideration Panel
+    rule: ST-A-03
+    says: The panel is extended to become a Serious Case Review Consideration Panel, chaired by the Service Director.
+    cites: Policy, Chair arrangements
+    level: refuse
+    assumed: It meets separately only if the Head of Safeguarding chaired the first panel. The policy does not list the extra members.
+    seats:
+      service-director: { name: Service Director, held by: service-director }
+      head-of-safeguarding: { name: Head of Safeguarding, held by: head-of-safeguarding }
+      members: { name: Member of the panel, places: 20 }
+    chair: { rule: ST-A-03, post: service-director, if away: nobody else chairs }
+    quorum: not set
+    decides by: not set
 
   safeguarding-board:
     name: Stockport Safeguarding Children Board
@@ -294,6 +311,7 @@ reviews:
           cites: "Policy, Referral form, section C"
           level: refuse
         summary: { name: What happened?, takes: text, rule: ST-F-09 }
+        referrer-contact: { name: Your work address and phone number, takes: text }
         present-safety: { name: "How are any children involved being kept safe now?", hint: "It appears on the front sheet of the pack.", takes: text }
         parallel-proceedings: { name: "Which police, coroner or court proceedings are under way?", hint: "Enter “none” if you know of none. It appears on the front sheet of the pack.", takes: text }
     stages: [Agency returns, Decision, Review, Publication, Actions]
@@ -364,6 +382,7 @@ reviews:
             assumed: “Bi-monthly” means every two months. An extra panel is convened if a case is likely to meet the criteria for a Serious Case Review.
             set by case: The case is considered at the next panel meeting.
             day set by: [head-of-safeguarding, board-administrator]
+          - { rule: ST-D-01, by: next meeting in the calendar of learning-and-improvement-panel }
         options:
           scr-consideration: { name: Serious Case Review consideration, counts as: statutory-review-considered }
           malr: { name: Multi-Agency Learning Review, counts as: learning-review }
@@ -426,6 +445,26 @@ reviews:
             personal: no
             for: other-form
             rule: ST-I-04
+      consideration-meeting:
+        decision: Consideration panel's view
+        task: Record the consideration panel's view
+        done: Consideration panel's view recorded
+        event: the consideration panel met
+        who: consideration-panel
+        stage: Decision
+        when: { none of: [{ fact: scr-likely, if not known: no }] }
+        after: [{ panel-decision: scr-consideration }]
+        newly required: yes
+        rule: ST-G-05
+        says: A panel chaired by the Head of Safeguarding may recommend that a Serious Case Review Consideration Panel is held.
+        cites: Policy, Chair arrangements
+        level: refuse
+        assumed: The consideration panel meets before the Service Director makes a recommendation.
+        options: { criteria-met: The criteria are met, criteria-not-met: The criteria are not met }
+        if they disagree: not set
+        asks:
+          consideration-reasons: { name: What are the reasons for the panel's view?, takes: text, rule: ST-G-05 }
+        set by case: The policy does not set a deadline.
       service-director-recommendation:
         decision: Service Director's recommendation
         task: Make a recommendation to the Independent Chair
@@ -434,7 +473,7 @@ reviews:
         who: service-director
         stage: Decision
         recommends: yes
-        after: [{ panel-decision: scr-consideration }]
+        after: [{ panel-decision: scr-consideration }, consideration-meeting]
         rule: ST-I-02
         says: After the panel meets, the Service Director recommends to the Independent Chair whether the criteria are met and a Serious Case Review is required.
         cites: Policy, Referrals
@@ -467,6 +506,13 @@ reviews:
         if they disagree: not set
         asks:
           reasons: { name: What are the reasons for your decision?, takes: text, rule: ST-I-03 }
+          method:
+            name: Which methodology will the review use?
+            one of: { systems-review: Systems review, root-cause-analysis: Root cause analysis, appreciative-inquiry: Appreciative inquiry, other: Another methodology }
+            personal: no
+            for: other-form
+            newly required: yes
+            rule: ST-I-04
         set by case: The policy does not set a deadline.
       ofsted-and-panel-told:
         duty: Ofsted and the national panel notified of the review
@@ -514,6 +560,15 @@ reviews:
         cites: Policy, Serious Case Reviews
         level: refuse
         set by case: The policy does not set a deadline.
+        asks:
+          scr-panel-members:
+            name: Who is on the panel?
+            repeats: { name: { name: Name, takes: short text }, agency: { name: Agency, takes: short text } }
+            newly required: yes
+            rule: ST-A-04
+            says: A panel is agreed for each Serious Case Review.
+            cites: Policy, Serious Case Reviews
+            level: warn
       scr-scope-agreed:
         duty: Methodology, timescales, terms of reference and interviews agreed
         task: Agree the scope of the review
@@ -649,10 +704,10 @@ reviews:
         says: The national panel scrutinises a decision not to hold a Serious Case Review and may overturn it.
         cites: Policy, Referrals
         level: refuse
-        assumed: An overturned decision cannot be made again. The Independent Chair must then decide to hold a Serious Case Review.
+        assumed: If the decision is overturned, a Serious Case Review follows on the national panel's authority.
         outcomes:
           accepted: { name: Decision upheld, then: goes on }
-          overturned: { name: Decision overturned, then: goes back, rules out: [no-scr, other-form] }
+          overturned: { name: Decision overturned, then: goes on, decides instead: scr }
         silence means: waits
       method-endorsed:
         endorsement: Independent Chair's endorsement of the methodology
@@ -676,9 +731,11 @@ reviews:
         done: Review started
         who: head-of-safeguarding
         stage: Review
-        after: [{ method-endorsed: endorsed }]
+        after one of: [{ method-endorsed: endorsed }, { chair-decision: other-form }]
         rule: ST-I-04
         set by case: The policy does not set a deadline.
+        asks:
+          independent-lead: { name: Who is the independent author or chair?, hint: Leave this blank if none has been commissioned., takes: person }
       other-publication:
         duty: Publication of the review considered
         task: Consider whether to publish the review
@@ -790,6 +847,7 @@ reviews:
             level: inform
             set by case: The deadline is circulated with the review dates.
             day set by: board-administrator
+          - { rule: ST-H-03, by: { answer: chronologies-by } }
       chronologies-combined:
         duty: Chronologies combined into one
         task: Combine the chronologies
@@ -1234,6 +1292,26 @@ rules:
     says: A Multi-Agency Learning Review generally takes one or two meetings.
     cites: Policy, Process for Multi-Agency Learning Review
     level: warn
+  - { rule: ST-Q-02, says: "The national panel scrutinises every decision against a Serious Case Review.", cites: "Policy, Referrals", level: inform }
+  - { rule: ST-P-03, says: "Publication is considered after each Serious Case Review.", cites: "Policy, Serious Case Reviews", level: inform }
+  - { rule: ST-M-05, says: "The combined chronology is the basis of a learning review.", cites: "Policy, Process for Multi-Agency Learning Review", level: inform }
+  - { rule: ST-M-02, says: "Referrals are made on Form A.", cites: "Policy, Referral form", level: inform }
+  - { rule: ST-L-05, says: "Checks against agencies' records identify every agency to invite to the review.", cites: "Policy, Referral form", level: inform }
+  - { rule: ST-I-09, says: "The Board may choose to publish a review in another form.", cites: "Policy, Referrals", level: inform }
+  - { rule: ST-I-08, says: "The panel may itself choose to hold a Multi-Agency Learning Review.", cites: "Policy, Multi-Agency Learning Reviews", level: inform }
+  - { rule: ST-F-08, says: "The form lists other significant members of the family and household.", cites: "Policy, Referral form, section B", level: inform }
+  - { rule: ST-F-07, says: "The form gives the child's sex, age, ethnic group and immigration status.", cites: "Policy, Referral form, section A", level: inform }
+  - { rule: ST-F-06, says: "The form gives the referrer's details and says whether Ofsted has been notified.", cites: "Policy, Referral form", level: inform }
+  - { rule: ST-F-05, says: "The form gives the child's names, date of birth, address and current location, and when the incident happened.", cites: "Policy, Referral form", level: inform }
+  - { rule: ST-E-09, says: "A case can have a Serious Case Review, a review in another form or a Multi-Agency Learning Review.", cites: "Policy, Learning and Improvement Panel", level: inform }
+  - { rule: ST-E-06, says: "The methodologies include systems reviews, root cause analysis and appreciative inquiry.", cites: "Policy, Referrals", level: inform }
+  - { rule: ST-E-05, says: "If a child has not died but there are lessons to learn, the panel considers another form of review.", cites: "Policy, Referrals", level: inform }
+  - { rule: ST-E-04, says: "The panel also receives examples of good, creative or innovative practice.", cites: "Policy, Purpose", level: inform }
+  - { rule: ST-B-05, says: "An independent author or chair may be commissioned to lead a review in another form.", cites: "Policy, Referrals", level: inform }
+  - { rule: ST-A-11, says: "The Independent Chair of the Board makes the final decision on a Serious Case Review.", cites: "Policy, Referrals", level: inform }
+  - { rule: ST-A-10, says: "The Performance and Development Manager is responsible for circulating action plans.", cites: "Policy, Process for Multi-Agency Learning Review", level: inform }
+  - { rule: ST-A-08, says: "Every referral goes to the Head of Safeguarding.", cites: "Policy, Learning and Improvement Panel", level: inform }
+  - { rule: ST-A-05, says: "A learning review's panel has a nominated chair and a representative of each contributing agency.", cites: "Policy, Multi-Agency Learning Review", level: inform }
   - { rule: ST-O-04, says: "Weaknesses that a review finds are put right quickly.", cites: "Policy, Multi-Agency Learning Review", level: inform }
   - { rule: ST-R-02, says: "A Multi-Agency Learning Review is a cost-effective way to learn.", cites: "Policy, Multi-Agency Learning Review", level: inform }
   - { rule: ST-U-01, says: "The policies and procedures sub group approved the policy on 15 April 2014, for revision on 15 April 2016.", cites: "Policy, Version control", level: inform }

@@ -56,7 +56,7 @@ facts:
   person-name: { name: Name of the child, takes: short text }
   born: { name: Date of birth, takes: date }
   incident-on: { name: Date of the death or incident, takes: date, event: the death or incident happened, not before: born, personal: no }
-  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, personal: no }
+  council-aware: { name: When the local authority became aware, takes: date and time, event: the local authority became aware, not before: incident-on, newly required: yes, personal: no }
   abuse: { name: Abuse or neglect, one of: { known: Known, suspected: Suspected, neither: Neither known nor suspected }, personal: no }
   died: { name: The child died, takes: yes or no, personal: no }
   seriously-harmed:

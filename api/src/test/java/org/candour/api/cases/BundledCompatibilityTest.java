@@ -50,7 +50,6 @@ class BundledCompatibilityTest {
   private static final List<String> COMPULSORY_SINCE_VERSION_3 =
       List.of(
           "dudley/case-file-audit/returns/audit-answers",
-          "dudley/case-file-audit/returns/urgent-concerns",
           "dudley/case-file-audit/tool-sent/audit-questions",
           "kent/rapid-review/decision/learning-spread",
           "kent/practice-review/reviewer-commissioned/knows-research",

@@ -107,7 +107,7 @@ class DudleyTest {
   }
 
   @Test
-  void a_reviewer_is_commissioned_once_the_national_panel_has_endorsed_or_for_a_reason() {
+  void a_reviewer_is_commissioned_once_the_national_panel_has_endorsed() {
     decide("2026-03-12", "cspr");
     path.by("social-worker").does(path.done("template-to-panel"));
     String early = path.refused(path.done("reviewer-commissioned"));

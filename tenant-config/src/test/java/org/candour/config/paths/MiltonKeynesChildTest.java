@@ -102,7 +102,7 @@ class MiltonKeynesChildTest {
     }
 
     @Test
-    void a_challenge_returns_it_to_the_panel() {
+    void a_challenge_leaves_the_decision_standing_until_the_panel_decides_again() {
       String meeting =
           path.on("2026-03-17")
               .by("mk-together-team")
@@ -117,7 +117,7 @@ class MiltonKeynesChildTest {
           .does(
               path.answers(
                   "scrutineer", "challenges", Map.of("challenge", text("Invented challenge."))));
-      assertEquals(State.RETURNED, path.step("recommendation").state());
+      assertEquals(State.MET, path.step("recommendation").state());
       path.by("mk-together-team")
           .does(path.decides("lcrp", meeting, "recommendation", "lcspr", DECISION, ayes()));
       assertEquals(State.MET, path.step("recommendation").state());

@@ -151,8 +151,7 @@ class StockportTest {
       path.by("board-chair").does(path.decides("chair-decision", "no-scr", why));
       path.by("head-of-safeguarding")
           .does(path.answers("national-panel-scrutiny", "overturned", Map.of()));
-      assertEquals(State.RETURNED, path.step("chair-decision").state());
-      path.by("board-chair").does(path.decides("chair-decision", "scr", why));
+      assertEquals(State.OPEN, path.step("scr-commissioned").state());
       assertEquals(State.OPEN, path.step("ofsted-and-panel-told").state());
     }
 

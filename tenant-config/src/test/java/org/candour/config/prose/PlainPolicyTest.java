@@ -254,8 +254,8 @@ class PlainPolicyTest {
           "mk-together",
           "review-child-rapid-review-scrutineer",
           "MK-I-07. Outcomes. The possible responses are: / “Agrees”: the decision"
-              + " stands and the review continues / “Challenges”: the decision is sent back"
-              + " to be made again");
+              + " stands and the review continues / “Challenges”: the decision stands and the"
+              + " review continues; the decision can be made again until a later step is completed");
       assertStates(
           "mk-together",
           "review-child-rapid-review-scrutineer",
