@@ -316,6 +316,17 @@ reviews:
     steps:
       watched: { duty: Watched, who: manager, rule: WS-A-01, phase: Watching, met by: meeting of panel, by: { answer: next-look }, asks: { next-look: { name: Next look, takes: date, personal: no } } }
       escalated: { decision: Escalated risk, who: panel, rule: WS-A-01, options: { noted: Noted }, if they disagree: not set }
+  check:
+    name: Check of decisions
+    concept: scrutiny audit
+    rule: WS-A-01
+    matter: yes
+    reference prefix: CHECK
+    scrutiny audit: { submitted at: checked, asks: { sound: { name: Was it sound?, takes: yes or no } } }
+    scrutiny diary: no
+    referral: { rule: WS-A-01, by: director }
+    steps:
+      checked: { duty: Checked, who: director, rule: WS-A-01 }
 rules:
   - { rule: WS-K-01, says: It is so., cites: Handbook, level: inform, assumed: A reading. }
 examples:

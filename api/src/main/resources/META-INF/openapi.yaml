@@ -1561,6 +1561,284 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /scrutiny/workspaces:
+    get:
+      operationId: listScrutinyWorkspaces
+      tags: [scrutiny]
+      summary: List the caller’s scrutiny work in every partnership
+      description: "404 unless the caller scrutinises a partnership."
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyWorkspaces" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /scrutiny/outcomes:
+    get:
+      operationId: compareOutcomes
+      tags: [scrutiny]
+      summary: Compare outcomes and timeliness across partnerships
+      description: "Numbers are exact where the caller may open every counted review. Elsewhere they are given only for the latest three years, with small numbers withheld. Recorded in each access log."
+      parameters:
+        - { name: year, in: query, description: "The last year. By default, this one.", schema: { type: integer } }
+        - { name: years, in: query, description: "From 1 to 3. By default 3, or 1 if `year` is given.", schema: { type: integer } }
+        - { name: type, in: query, description: "The type of review, from `types`.", schema: { type: string } }
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyOutcomes" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /scrutiny/outcomes/word:
+    get:
+      operationId: getOutcomesPaperWord
+      tags: [scrutiny]
+      summary: Download the comparison as a board paper for Word
+      description: "It covers the latest three calendar years and withholds small numbers."
+      parameters:
+        - { name: type, in: query, description: "The type of review, from `types`.", schema: { type: string } }
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            application/vnd.openxmlformats-officedocument.wordprocessingml.document:
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /scrutiny/outcomes/pdf:
+    get:
+      operationId: getOutcomesPaperPdf
+      tags: [scrutiny]
+      summary: Download the comparison as a board paper in PDF
+      description: "It covers the latest three calendar years and withholds small numbers."
+      parameters:
+        - { name: type, in: query, description: "The type of review, from `types`.", schema: { type: string } }
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            application/pdf:
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: getScrutinyWorkspace
+      tags: [scrutiny]
+      summary: List audits, with the caller’s tasks and diary
+      description: "For those who scrutinise the partnership, and its business unit."
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyWorkspace" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: beginScrutinyAudit
+      tags: [scrutiny]
+      summary: Begin an audit
+      description: "If one of that type is under way, it is returned instead."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ScrutinyAuditToBegin" }
+            examples:
+              example:
+                value: { type: decision-audit }
+      responses:
+        "201":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyAudit" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits/{reference}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getScrutinyAudit
+      tags: [scrutiny]
+      summary: Get an audit
+      description: "For anyone who can open its matter."
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyAudit" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits/{reference}/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: recordOnScrutinyAudit
+      tags: [scrutiny]
+      summary: Take the sample, save a worksheet, or save or submit the report
+      description: "Only for the person who carries out the audit. Submitting meets the recurring duty and opens the board’s response."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ScrutinyAuditEntry" }
+            examples:
+              example:
+                value: { do: save-worksheet, position: 1, answers: { scrutiny-verdict: agree } }
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyAudit" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits/{reference}/worksheets/{place}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: place, in: path, required: true, description: "The position in the sample, from 1.", schema: { type: integer } }
+    get:
+      operationId: getScrutinyWorksheet
+      tags: [scrutiny]
+      summary: Get a worksheet
+      description: "Only for the audit’s author. Recorded in the case’s access log."
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyWorksheet" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits/{reference}/worksheets/{place}/files/{file}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: place, in: path, required: true, description: "The position in the sample, from 1.", schema: { type: integer } }
+      - { name: file, in: path, required: true, description: "The id of a file on the worksheet.", schema: { type: string } }
+    get:
+      operationId: getScrutinyWorksheetFile
+      tags: [scrutiny]
+      summary: Download a file on a worksheet
+      description: "This works while the case is blind."
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            application/octet-stream:
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits/{reference}/report:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getScrutinyReport
+      tags: [scrutiny]
+      summary: Get an audit’s report
+      description: "The author’s draft or, once submitted, the report. 404 for anyone else’s draft."
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyReport" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits/{reference}/report/word:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getScrutinyReportWord
+      tags: [scrutiny]
+      summary: Download an audit’s report for Word
+      description: "The author’s draft or, once submitted, the report. 404 for anyone else’s draft."
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            application/vnd.openxmlformats-officedocument.wordprocessingml.document:
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/audits/{reference}/report/pdf:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getScrutinyReportPdf
+      tags: [scrutiny]
+      summary: Download an audit’s report as a PDF
+      description: "The author’s draft or, once submitted, the report. 404 for anyone else’s draft."
+      responses:
+        "200":
+          description: The file, as a download.
+          content:
+            application/pdf:
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/scrutiny/diary:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    post:
+      operationId: recordInScrutinyDiary
+      tags: [scrutiny]
+      summary: Add, replace or remove a diary entry
+      description: "A one-to-one that has happened meets the recurring duty that opens the diary."
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/ScrutinyDiaryChange" }
+            examples:
+              example:
+                value: { do: save-diary-entry, activity: one-to-one, "on": "2026-01-14", subject: Director of Children’s Services }
+      responses:
+        "200":
+          description: The current state.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/ScrutinyWorkspace" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/scrutiny/samples:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -6736,6 +7014,347 @@ components:
         concept: { type: string, description: "Only cases with a review in this common category. Omit for any kind." }
         size: { type: integer, minimum: 1, maximum: 50, description: "The sample size. If there are fewer eligible cases, all are selected." }
         seed: { type: string, pattern: "^[A-Za-z0-9-]{1,40}$", description: "The seed that determines the selection. Generate it randomly, or agree one in advance." }
+    ScrutinyWorkspaces:
+      type: object
+      description: "The partnerships that the caller scrutinises, the most urgent first."
+      required: [partnerships]
+      properties:
+        partnerships: { type: array, items: { $ref: "#/components/schemas/ScrutinyWorkspace" } }
+    ScrutinyWorkspace:
+      type: object
+      description: "The caller’s scrutiny of one partnership."
+      required: [partnership, name, tasks, audits, hasDiary, diary, meetings]
+      properties:
+        partnership: { type: string }
+        name: { type: string }
+        tasks: { type: array, items: { $ref: "#/components/schemas/ScrutinyTask" } }
+        audits: { type: array, items: { $ref: "#/components/schemas/ScrutinyAudit" } }
+        hasDiary: { type: boolean }
+        diary: { type: array, items: { $ref: "#/components/schemas/ScrutinyDiaryEntry" }, description: "The caller’s own entries." }
+        meetings: { type: array, items: { $ref: "#/components/schemas/ScrutinyMeeting" }, description: "The meetings of three months either side of today." }
+    ScrutinyTask:
+      type: object
+      description: "Something that the caller owes."
+      required: [kind, target, name, about, workingDaysLate]
+      properties:
+        kind: { type: string, enum: [begin-audit, audit, diary, duty, case] }
+        target: { type: string, description: "The type of audit, the id of the duty, or the reference of the audit or case." }
+        name: { type: string }
+        about: { type: string }
+        due: { type: string, format: date }
+        workingDaysLate: { type: integer, format: int64 }
+    ScrutinyDiaryEntry:
+      type: object
+      description: "A diary entry, which only its author can read."
+      required: [place, activity, "on", planned, subject, notes]
+      properties:
+        place: { type: integer, format: int64 }
+        activity: { type: string, enum: [observation, one-to-one, other] }
+        "on": { type: string, format: date }
+        planned: { type: boolean, description: "Whether it was saved before its date." }
+        meeting: { type: string }
+        subject: { type: string }
+        notes: { type: string }
+    ScrutinyMeeting:
+      type: object
+      description: "A meeting that could be observed."
+      required: [id, name, "on"]
+      properties:
+        id: { type: string, description: "The ids of its body and of the meeting, with a slash between." }
+        name: { type: string }
+        "on": { type: string, format: date }
+    ScrutinyAudit:
+      type: object
+      description: "A scrutineer’s audit. It is also a matter, with the same reference."
+      required: [reference, type, opened, status, abandoned, canSample, recommendations, previous]
+      properties:
+        reference: { type: string }
+        type: { type: string }
+        opened: { type: string, format: date }
+        status: { type: string }
+        author: { type: string }
+        abandoned: { type: boolean, description: "Whether its author lost the role before submitting." }
+        canSample: { type: boolean }
+        work: { $ref: "#/components/schemas/ScrutinyWork" }
+        submitted: { type: string, format: date }
+        recommendations: { type: array, items: { $ref: "#/components/schemas/ScrutinyRecommendation" } }
+        previous: { type: array, items: { $ref: "#/components/schemas/ScrutinyRecommendation" }, description: "Those of earlier audits. Empty in a list." }
+    ScrutinyWork:
+      type: object
+      description: "The sample and the draft, for their author only."
+      required: [from, to, seed, population, populationHash, blind, cases, assembledFindings, findings, conclusions, recommendations, revision]
+      properties:
+        from: { type: string, format: date }
+        to: { type: string, format: date }
+        concept: { type: string }
+        seed: { type: string }
+        population: { type: integer }
+        populationHash: { type: string }
+        blind: { type: boolean }
+        cases: { type: array, items: { $ref: "#/components/schemas/ScrutinyCase" } }
+        assembledFindings: { type: string, description: "The points from the worksheets." }
+        findings: { type: string, description: "Empty while the report uses the assembled findings." }
+        conclusions: { type: string }
+        recommendations: { type: array, items: { type: string } }
+        revision: { type: integer, format: int64, description: "0 until the draft is first saved." }
+    ScrutinyCase:
+      type: object
+      description: "A sampled case. One that is left out has no reference."
+      required: [position, state]
+      properties:
+        position: { type: integer }
+        reference: { type: string }
+        state: { type: string, enum: [blind, not-started, in-progress, completed, left-out] }
+    ScrutinyRecommendation:
+      type: object
+      description: "A submitted recommendation."
+      required: [audit, made, text, actions]
+      properties:
+        audit: { type: string }
+        made: { type: string, format: date }
+        text: { type: string }
+        answer: { type: string, description: "Absent until it has an action or a reason for having none." }
+        actions: { type: array, items: { type: string } }
+    ScrutinyWorksheet:
+      type: object
+      description: "The worksheet for one case. While it is blind it has no findings or answers."
+      required: [position, reference, blind, decision, options, tookPart, findings, papers, files, questions, answers]
+      properties:
+        position: { type: integer }
+        reference: { type: string }
+        blind: { type: boolean }
+        decision: { type: string }
+        options: { type: array, items: { $ref: "#/components/schemas/ScrutinyOption" } }
+        tookPart: { type: boolean }
+        findings: { type: array, items: { $ref: "#/components/schemas/ScrutinySection" }, description: "The decision, reasons, quorum, timing and outside feedback." }
+        papers: { type: array, items: { $ref: "#/components/schemas/ScrutinySection" }, description: "What the decision makers saw." }
+        files: { type: array, items: { $ref: "#/components/schemas/ScrutinyFile" } }
+        questions: { type: array, items: { $ref: "#/components/schemas/Ask" } }
+        answers: { type: object, additionalProperties: true }
+    ScrutinyOption:
+      type: object
+      description: "An option of the decision."
+      required: [id, label]
+      properties:
+        id: { type: string }
+        label: { type: string }
+    ScrutinyFile:
+      type: object
+      description: "A file attached to the referral or a return."
+      required: [file, name]
+      properties:
+        file: { type: string }
+        name: { type: string }
+    ScrutinySection:
+      type: object
+      description: "A headed part of a worksheet or report."
+      required: [heading, lines]
+      properties:
+        heading: { type: string }
+        lines: { type: array, items: { $ref: "#/components/schemas/ScrutinyLine" } }
+    ScrutinyLine:
+      type: object
+      description: "A paragraph. Its label may be empty."
+      required: [label, text]
+      properties:
+        label: { type: string }
+        text: { type: string }
+    ScrutinyReport:
+      type: object
+      description: "The submitted report, or the caller’s own draft."
+      required: [byline, sections]
+      properties:
+        byline: { type: string }
+        sections: { type: array, items: { $ref: "#/components/schemas/ScrutinySection" } }
+    ScrutinyOutcomes:
+      type: object
+      description: "Outcomes and timeliness by partnership. A withheld number is absent."
+      required: [type, types, firstYear, lastYear, notes, partnerships]
+      properties:
+        type: { type: string }
+        types: { type: array, items: { type: string } }
+        firstYear: { type: integer }
+        lastYear: { type: integer }
+        notes: { type: array, items: { type: string }, description: "What the totals leave out or withhold." }
+        partnerships: { type: array, items: { $ref: "#/components/schemas/ScrutinyOutcomeFigures" } }
+    ScrutinyOutcomeFigures:
+      type: object
+      description: "One partnership’s figures, including its imported history."
+      required: [partnership, name, exact, leavesOut, outcomes, decisions, toDecision, toSignOff, toPublication, actions, reviews]
+      properties:
+        partnership: { type: string }
+        name: { type: string }
+        exact: { type: boolean, description: "Whether the caller may open every counted review." }
+        leavesOut: { type: boolean, description: "Whether any case is closed to the caller, and so not counted." }
+        decided: { type: integer, format: int64 }
+        undecided: { type: integer, format: int64 }
+        imported: { type: integer, format: int64 }
+        outcomes: { type: array, items: { $ref: "#/components/schemas/ScrutinyShare" } }
+        decisions: { $ref: "#/components/schemas/ScrutinyTimeliness" }
+        limit: { $ref: "#/components/schemas/ScrutinyLimit" }
+        toDecision: { $ref: "#/components/schemas/ScrutinyElapsed" }
+        toSignOff: { $ref: "#/components/schemas/ScrutinyElapsed" }
+        toPublication: { $ref: "#/components/schemas/ScrutinyElapsed" }
+        actions: { $ref: "#/components/schemas/ScrutinyTimeliness" }
+        reviews: { type: array, items: { $ref: "#/components/schemas/ScrutinyCountedReview" } }
+    ScrutinyShare:
+      type: object
+      description: "The decisions with one outcome."
+      required: [outcome]
+      properties:
+        outcome: { type: string, description: "What the option counts as. Empty if it is unclassified." }
+        decisions: { type: integer, format: int64 }
+    ScrutinyTimeliness:
+      type: object
+      description: "How many met their own due date."
+      properties:
+        onTime: { type: integer, format: int64 }
+        late: { type: integer, format: int64 }
+        unmeasured: { type: integer, format: int64 }
+    ScrutinyLimit:
+      type: object
+      description: "The partnership’s own time limit."
+      required: [length, unit]
+      properties:
+        length: { type: integer }
+        unit: { type: string }
+    ScrutinyElapsed:
+      type: object
+      description: "Calendar days from the referral."
+      properties:
+        reached: { type: integer, format: int64 }
+        medianDays: { type: integer, format: int64 }
+    ScrutinyCountedReview:
+      type: object
+      description: "A counted review that the caller may open."
+      required: [reference, imported, received]
+      properties:
+        reference: { type: string }
+        imported: { type: boolean }
+        received: { type: string, format: date }
+        outcome: { type: string }
+        taken: { type: integer, description: "In the units of its limit." }
+        onTime: { type: boolean }
+    ScrutinyAuditToBegin:
+      type: object
+      description: "The audit to begin."
+      required: [type]
+      properties:
+        type: { type: string, description: "The id of a type of matter that has `scrutiny audit`." }
+    ScrutinyAuditEntry:
+      oneOf:
+        - $ref: "#/components/schemas/TakeScrutinySample"
+        - $ref: "#/components/schemas/RecordOwnDecision"
+        - $ref: "#/components/schemas/RevealOutcome"
+        - $ref: "#/components/schemas/SaveWorksheet"
+        - $ref: "#/components/schemas/LeaveOutCase"
+        - $ref: "#/components/schemas/SaveScrutinyReport"
+        - $ref: "#/components/schemas/SubmitScrutinyReport"
+      discriminator:
+        propertyName: do
+        mapping:
+          take-sample: "#/components/schemas/TakeScrutinySample"
+          record-own-decision: "#/components/schemas/RecordOwnDecision"
+          reveal-outcome: "#/components/schemas/RevealOutcome"
+          save-worksheet: "#/components/schemas/SaveWorksheet"
+          leave-out-case: "#/components/schemas/LeaveOutCase"
+          save-report: "#/components/schemas/SaveScrutinyReport"
+          submit-report: "#/components/schemas/SubmitScrutinyReport"
+    TakeScrutinySample:
+      type: object
+      description: "Draws from the decided reviews that the caller can read. With `blind`, each case is closed to the caller until they decide it."
+      required: [do, from, to, size, seed]
+      properties:
+        do: { type: string, enum: [take-sample] }
+        from: { type: string, format: date }
+        to: { type: string, format: date }
+        concept: { type: string }
+        size: { type: integer }
+        seed: { type: string }
+        blind: { type: boolean }
+    RecordOwnDecision:
+      type: object
+      description: "Records the caller’s decision on a blind case, and reveals the outcome."
+      required: [do, position, option, reasons]
+      properties:
+        do: { type: string, enum: [record-own-decision] }
+        position: { type: integer, description: "The case’s position in the sample, from 1." }
+        option: { type: string }
+        reasons: { type: string }
+    RevealOutcome:
+      type: object
+      description: "Reveals the outcome of a blind case without deciding it."
+      required: [do, position]
+      properties:
+        do: { type: string, enum: [reveal-outcome] }
+        position: { type: integer, description: "The case’s position in the sample, from 1." }
+    SaveWorksheet:
+      type: object
+      description: "Replaces the answers on a worksheet, which may be unfinished."
+      required: [do, position, answers]
+      properties:
+        do: { type: string, enum: [save-worksheet] }
+        position: { type: integer, description: "The case’s position in the sample, from 1." }
+        answers: { type: object, additionalProperties: true }
+    LeaveOutCase:
+      type: object
+      description: "Declares the caller’s conflict of interest in a sampled case."
+      required: [do, position, reason]
+      properties:
+        do: { type: string, enum: [leave-out-case] }
+        position: { type: integer, description: "The case’s position in the sample, from 1." }
+        reason: { type: string }
+    SaveScrutinyReport:
+      type: object
+      description: "Replaces the draft."
+      required: [do]
+      properties:
+        do: { type: string, enum: [save-report] }
+        findings: { type: string }
+        conclusions: { type: string }
+        recommendations: { type: array, items: { $ref: "#/components/schemas/ScrutinyDraftRecommendation" } }
+        revision: { type: integer, format: int64, description: "The revision that was edited. Omit it the first time." }
+    SubmitScrutinyReport:
+      type: object
+      description: "Submits the draft, which needs conclusions and every worksheet."
+      required: [do]
+      properties:
+        do: { type: string, enum: [submit-report] }
+        revision: { type: integer, format: int64 }
+    ScrutinyDraftRecommendation:
+      type: object
+      description: "A recommendation in a draft."
+      required: [text]
+      properties:
+        text: { type: string }
+    ScrutinyDiaryChange:
+      oneOf:
+        - $ref: "#/components/schemas/SaveDiaryEntry"
+        - $ref: "#/components/schemas/RemoveDiaryEntry"
+      discriminator:
+        propertyName: do
+        mapping:
+          save-diary-entry: "#/components/schemas/SaveDiaryEntry"
+          remove-diary-entry: "#/components/schemas/RemoveDiaryEntry"
+    SaveDiaryEntry:
+      type: object
+      description: "Adds an entry, or replaces one. It needs a subject or a meeting."
+      required: [do, activity, "on"]
+      properties:
+        do: { type: string, enum: [save-diary-entry] }
+        replaces: { type: integer, format: int64 }
+        activity: { type: string, enum: [observation, one-to-one, other] }
+        "on": { type: string, format: date }
+        meeting: { type: string }
+        subject: { type: string }
+        notes: { type: string }
+    RemoveDiaryEntry:
+      type: object
+      description: "Removes an entry."
+      required: [do, place]
+      properties:
+        do: { type: string, enum: [remove-diary-entry] }
+        place: { type: integer, format: int64 }
     Samples:
       type: object
       required: [samples]
@@ -10441,6 +11060,15 @@ components:
             - family-member-changed
             - relative-removed
             - scrutiny-noted
+            - scrutiny-sample-taken
+            - blind-audit-began
+            - own-decision-recorded
+            - worksheet-saved
+            - worksheet-filed
+            - scrutiny-report-drafted
+            - scrutiny-report-submitted
+            - diary-entry-added
+            - diary-entry-removed
             - case-note-added
             - finding-recorded
             - finding-classified

@@ -260,6 +260,14 @@
     - { by: grace-adeyemi, do: take-part, agency: cnwl, person: colin-west, contact: true }
     - { by: grace-adeyemi, do: take-part, agency: tvp, person: tom-ferris, contact: true }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: mkcc, answer: return, basis: report, happened: T-17 15:00, answers: { what-is-known: "Two visits in a year. He said that he needed nothing, and we closed the case." } }
+    - by: colin-west
+      attach: Missed appointments.docx
+      review: review-1
+      step: agency-information
+      agency: cnwl
+      says:
+        - This summary is fictional.
+        - Raymond missed four appointments in six months. We wrote to him each time, and did not visit.
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: cnwl, answer: return, basis: report, happened: T-16 11:20, answers: { what-is-known: "He missed four appointments. We thought that social care was leading." } }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: agency-information, agency: tvp, answer: not-involved, basis: report, happened: T-16 12:00 }
     - { by: grace-adeyemi, do: do-step, review: review-1, step: facilitate, basis: report, happened: T-15 16:00 }

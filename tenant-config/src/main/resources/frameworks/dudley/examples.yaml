@@ -1341,3 +1341,11 @@ examples:
       - { at: 2026-03-02, by: education, refer: case-file-audit, answers: { deadline: 2026-06-30 } }
       - { involve: [education, housing] }
     then: { due: { DU-T-01: 2026-06-30 } }
+
+  decision-audit-is-answered:
+    name: The report of an audit of decisions waits for an answer once it is submitted
+    rules: [DU-Q-01]
+    review: decision-audit
+    given: [{ at: 2026-03-02, by: partnership-chair, refer: decision-audit }]
+    when: { by: partnership-chair, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }

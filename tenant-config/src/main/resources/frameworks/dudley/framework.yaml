@@ -1984,6 +1984,49 @@ reviews:
         adult-action: { name: Action taken on the findings of safeguarding adults reviews, shows: action taken, counts: safeguarding-adult-review, optional: yes }
         adult-declined: { name: Findings that the board decided not to act on, shows: recommendations not acted on, counts: safeguarding-adult-review, optional: yes }
 
+  decision-audit:
+    name: Audit of decisions
+    concept: scrutiny audit
+    rule: DU-Q-01
+    says: The Independent Chair reviews the outcome of each rapid review about an adult.
+    cites: Framework, Referrals
+    level: remind
+    assumed: As well as reviewing each outcome, the Independent Chair may audit a sample of them at any time, and the Executive answers the report.
+    matter: yes
+    reference prefix: DAUD
+    register: Audits of decisions
+    next agenda: [audit-answered]
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        information-sufficient: { name: "Did the decision makers have the information they needed?", takes: yes or no, personal: no, rule: DU-Q-01 }
+        criteria-applied: { name: "Were the criteria applied correctly?", takes: yes or no, personal: no, rule: DU-Q-01 }
+        reasons-clear: { name: "Do the recorded reasons explain the decision?", takes: yes or no, personal: no, rule: DU-Q-01 }
+        audit-notes: { name: Your notes on this case, takes: text }
+    referral: { rule: DU-Q-01, by: partnership-chair }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: partnership-chair, rule: DU-Q-01 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Answer each recommendation in the audit report
+        done: Audit report answered
+        who: dspp-executive
+        after: [audit-submitted]
+        rule: DU-Q-01
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  scrutiny-diary:
+    name: Scrutiny diary
+    concept: scrutiny diary
+    rule: DU-Q-01
+    matter: yes
+    reference prefix: DIARY
+    register: Scrutiny diary
+    scrutiny diary: yes
+    referral: { rule: DU-Q-01, by: partnership-chair }
+
   board-action-log:
     name: Board action log
     concept: meeting actions

@@ -1051,3 +1051,11 @@ examples:
       - { when: { do: published, without: can-be-read-until }, then: { refused: [KE-P-04] } }
       - { name: A year to the day, when: { do: published, answers: { can-be-read-until: 2027-09-01 } } }
       - { name: Less than a year, when: { do: published, answers: { can-be-read-until: 2027-08-30 } }, then: { refused: [KE-P-04] } }
+
+  decision-audit-is-answered:
+    name: The report of an audit of decisions waits for an answer once it is submitted
+    rules: [KE-Q-01]
+    review: decision-audit
+    given: [{ at: 2026-03-02, by: partnership-scrutineer, refer: decision-audit }]
+    when: { by: partnership-scrutineer, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }

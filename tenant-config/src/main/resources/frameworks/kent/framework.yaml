@@ -156,6 +156,7 @@ bodies:
     duties:
       scrutiny:
         duty: Process and decisions of the Rapid Review Group scrutinised
+        opens: decision-audit
         who: partnership-scrutineer
         tells: [the Executive Board]
         rule: KE-Q-01
@@ -1568,6 +1569,44 @@ reviews:
         scrutiny: { name: Independent scrutiny, hint: "Give your view of the arrangements and of this report, and say what scrutiny changed.", written by: partnership-scrutineer }
         arrangements: { name: Changes to the published arrangements, optional: yes }
         reforms: { name: National reforms carried out, optional: yes }
+
+  decision-audit:
+    name: Audit of decisions
+    concept: scrutiny audit
+    rule: KE-Q-01
+    matter: yes
+    reference prefix: DAUD
+    register: Audits of decisions
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        information-sufficient: { name: "Did the decision makers have the information they needed?", takes: yes or no, personal: no, rule: KE-Q-01 }
+        criteria-applied: { name: "Were the criteria applied correctly?", takes: yes or no, personal: no, rule: KE-Q-01 }
+        reasons-clear: { name: "Do the recorded reasons explain the decision?", takes: yes or no, personal: no, rule: KE-Q-01 }
+        audit-notes: { name: Your notes on this case, takes: text }
+    referral: { rule: KE-Q-01, by: partnership-scrutineer }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: partnership-scrutineer, rule: KE-Q-01 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Answer each recommendation in the audit report
+        done: Audit report answered
+        who: board-chair
+        after: [audit-submitted]
+        rule: KE-Q-01
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  scrutiny-diary:
+    name: Scrutiny diary
+    concept: scrutiny diary
+    rule: KE-Q-01
+    matter: yes
+    reference prefix: DIARY
+    register: Scrutiny diary
+    scrutiny diary: yes
+    referral: { rule: KE-Q-01, by: partnership-scrutineer }
 
   board-action-log:
     name: Board action log

@@ -2540,3 +2540,19 @@ examples:
     rows:
       - { when: { by: review-group/police, refer: learning-from-elsewhere, answers: { learning-source: single-agency } }, then: { steps: { local-learning: open } } }
       - { when: { by: review-group/police, refer: learning-from-elsewhere, without: learning-source }, then: { refused: [MK-O-05] } }
+
+  decision-audit-is-answered:
+    name: The report of an audit of decisions waits for an answer once it is submitted
+    rules: [MK-Q-01]
+    review: decision-audit
+    given: [{ at: 2026-03-02, by: safeguarding-scrutineer, refer: decision-audit }]
+    when: { by: safeguarding-scrutineer, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  thematic-scrutiny-is-answered:
+    name: The report of a scrutiny exercise waits for an answer once it is submitted
+    rules: [MK-Q-02]
+    review: thematic-scrutiny
+    given: [{ at: 2026-03-02, by: safeguarding-scrutineer, refer: thematic-scrutiny }]
+    when: { by: safeguarding-scrutineer, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }

@@ -214,6 +214,7 @@ bodies:
     duties:
       rapid-review-audit:
         duty: Rapid reviews audited
+        opens: decision-audit
         who: safeguarding-scrutineer
         tells: [mktsp]
         rule: MK-Q-01
@@ -286,6 +287,7 @@ bodies:
       yearly-contributions: { duty: Agency contributions agreed for the year, who: mk-together-team, opens: agency-contributions, rule: MK-R-01, at least: 1, in each: year }
       scrutineer-one-to-ones:
         duty: One-to-one meetings held with key members
+        opens: scrutiny-diary
         who: safeguarding-scrutineer
         rule: MK-Q-06
         says: The scrutineer seeks assurance from key members through regular one-to-one meetings.
@@ -306,6 +308,7 @@ bodies:
         in each: year
       scrutiny-exercise:
         duty: Scrutiny exercise on themes from reviews
+        opens: thematic-scrutiny
         who: safeguarding-scrutineer
         rule: MK-Q-02
         says: The scrutineer carries out at least one scrutiny exercise a year on themes from child, adult and domestic homicide reviews.
@@ -3863,6 +3866,73 @@ reviews:
         of: priority-agreed
         asks:
           priority-progress: { name: Progress, takes: text, rule: MK-U-04 }
+
+  decision-audit:
+    name: Audit of decisions
+    concept: scrutiny audit
+    rule: MK-Q-01
+    matter: yes
+    reference prefix: DAUD
+    register: Audits of decisions
+    next agenda: [audit-answered]
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        information-sufficient: { name: "Did the decision makers have the information they needed?", takes: yes or no, personal: no, rule: MK-Q-01 }
+        criteria-applied: { name: "Were the criteria applied correctly?", takes: yes or no, personal: no, rule: MK-Q-01 }
+        reasons-clear: { name: "Do the recorded reasons explain the decision?", takes: yes or no, personal: no, rule: MK-Q-01 }
+        audit-notes: { name: Your notes on this case, takes: text }
+    referral: { rule: MK-Q-01, by: safeguarding-scrutineer }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: safeguarding-scrutineer, rule: MK-Q-01 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Answer each recommendation in the audit report
+        done: Audit report answered
+        who: mktsp
+        after: [audit-submitted]
+        rule: MK-Q-01
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  thematic-scrutiny:
+    name: Scrutiny exercise
+    concept: scrutiny audit
+    rule: MK-Q-02
+    matter: yes
+    reference prefix: SCREX
+    register: Scrutiny exercises
+    next agenda: [audit-answered]
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        theme-seen-before: { name: "Has an earlier review found the same theme?", takes: yes or no, personal: no, rule: MK-Q-02 }
+        learning-acted-on: { name: "Has the learning from this case been acted on?", takes: yes or no, personal: no, rule: MK-Q-02 }
+        exercise-notes: { name: Themes in this case, takes: text }
+    referral: { rule: MK-Q-02, by: safeguarding-scrutineer }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: safeguarding-scrutineer, rule: MK-Q-02 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Answer each recommendation in the audit report
+        done: Audit report answered
+        who: mktsp
+        after: [audit-submitted]
+        rule: MK-Q-02
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  scrutiny-diary:
+    name: Scrutiny diary
+    concept: scrutiny diary
+    rule: MK-Q-06
+    matter: yes
+    reference prefix: DIARY
+    register: Scrutiny diary
+    scrutiny diary: yes
+    referral: { rule: MK-Q-06, by: safeguarding-scrutineer }
 
   board-action-log:
     name: Board action log

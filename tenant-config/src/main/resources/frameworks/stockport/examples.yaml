@@ -708,3 +708,11 @@ examples:
     rows:
       - { when: { by: housing, do: learning-taken-forward }, then: { steps: { learning-taken-forward: open }, marked: { note: none } } }
       - { when: { by: housing, do: learning-taken-forward, without: done-with-learning }, then: { marked: { note: [ST-N-05] } } }
+
+  decision-audit-is-answered:
+    name: The report of an audit of decisions waits for an answer once it is submitted
+    rules: [ST-Q-01]
+    review: decision-audit
+    given: [{ at: 2026-03-02, by: board-chair, refer: decision-audit }]
+    when: { by: board-chair, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }

@@ -1191,6 +1191,49 @@ reviews:
         arrangements: { name: Changes to the published arrangements, optional: yes }
         reforms: { name: National reforms carried out, optional: yes }
 
+  decision-audit:
+    name: Audit of decisions
+    concept: scrutiny audit
+    rule: ST-Q-01
+    says: The Independent Chair scrutinises each of the panel's decisions on a Serious Case Review.
+    cites: Policy, Referrals
+    level: remind
+    assumed: As well as scrutinising each decision, the Independent Chair may audit a sample of them at any time, and the Board answers the report.
+    matter: yes
+    reference prefix: DAUD
+    register: Audits of decisions
+    next agenda: [audit-answered]
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        information-sufficient: { name: "Did the decision makers have the information they needed?", takes: yes or no, personal: no, rule: ST-Q-01 }
+        criteria-applied: { name: "Were the criteria applied correctly?", takes: yes or no, personal: no, rule: ST-Q-01 }
+        reasons-clear: { name: "Do the recorded reasons explain the decision?", takes: yes or no, personal: no, rule: ST-Q-01 }
+        audit-notes: { name: Your notes on this case, takes: text }
+    referral: { rule: ST-Q-01, by: board-chair }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: board-chair, rule: ST-Q-01 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Answer each recommendation in the audit report
+        done: Audit report answered
+        who: safeguarding-board
+        after: [audit-submitted]
+        rule: ST-Q-01
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  scrutiny-diary:
+    name: Scrutiny diary
+    concept: scrutiny diary
+    rule: ST-Q-01
+    matter: yes
+    reference prefix: DIARY
+    register: Scrutiny diary
+    scrutiny diary: yes
+    referral: { rule: ST-Q-01, by: board-chair }
+
   board-action-log:
     name: Board action log
     concept: meeting actions

@@ -173,3 +173,11 @@ examples:
       - { at: 2027-03-09, do: report }
     rows:
       - { then: { due: { NA-D-08: 2027-03-30 }, steps: { quality-assured: open, commissioner-told: open, publication: waits } } }
+
+  decision-audit-is-answered:
+    name: The report of an audit of decisions waits for an answer once it is submitted
+    rules: [NA-C-32]
+    review: decision-audit
+    given: [{ at: 2026-03-02, by: independent-scrutineer, refer: decision-audit }]
+    when: { by: independent-scrutineer, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }

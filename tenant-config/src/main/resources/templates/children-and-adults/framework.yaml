@@ -148,6 +148,7 @@ duties:
     from the last time: yes
   scrutiny:
     duty: Arrangements scrutinised
+    opens: decision-audit
     who: independent-scrutineer
     rule: NA-C-32
     says: An independent person scrutinises the effectiveness of the safeguarding arrangements.
@@ -1240,6 +1241,45 @@ reviews:
         adult-open: { name: Safeguarding adults reviews still open at the end of the year, shows: open reviews, optional: yes }
         adult-action: { name: Action taken on the findings of safeguarding adults reviews, shows: action taken, optional: yes }
         adult-declined: { name: Findings that the board decided not to act on, shows: recommendations not acted on, optional: yes }
+
+  decision-audit:
+    name: Audit of decisions
+    concept: scrutiny audit
+    rule: NA-C-32
+    matter: yes
+    reference prefix: DAUD
+    register: Audits of decisions
+    next agenda: [audit-answered]
+    scrutiny audit:
+      submitted at: audit-submitted
+      asks:
+        information-sufficient: { name: "Did the decision makers have the information they needed?", takes: yes or no, personal: no, rule: NA-C-32 }
+        criteria-applied: { name: "Were the criteria applied correctly?", takes: yes or no, personal: no, rule: NA-C-32 }
+        reasons-clear: { name: "Do the recorded reasons explain the decision?", takes: yes or no, personal: no, rule: NA-C-32 }
+        audit-notes: { name: Your notes on this case, takes: text }
+    referral: { rule: NA-C-32, by: independent-scrutineer }
+    steps:
+      audit-submitted: { duty: Audit report submitted, task: Submit the audit report, done: Audit report submitted, who: independent-scrutineer, rule: NA-C-32 }
+      audit-answered:
+        decision: Response to the audit report
+        task: Answer each recommendation in the audit report
+        done: Audit report answered
+        who: safeguarding-partners
+        after: [audit-submitted]
+        rule: NA-C-32
+        makes: actions
+        options: { answered: Every recommendation is answered, noted: The report is noted }
+        if they disagree: not set
+
+  scrutiny-diary:
+    name: Scrutiny diary
+    concept: scrutiny diary
+    rule: NA-C-32
+    matter: yes
+    reference prefix: DIARY
+    register: Scrutiny diary
+    scrutiny diary: yes
+    referral: { rule: NA-C-32, by: independent-scrutineer }
 
   board-action-log:
     name: Board action log

@@ -130,3 +130,11 @@ examples:
     facts: { born: 1980-01-01, incident-on: 2026-09-05 }
     when: { at: 2026-09-07, by: council, refer: rapid-review }
     then: { refused: [NA-C-10] }
+
+  decision-audit-is-answered:
+    name: The report of an audit of decisions waits for an answer once it is submitted
+    rules: [NA-C-32]
+    review: decision-audit
+    given: [{ at: 2026-03-02, by: independent-scrutineer, refer: decision-audit }]
+    when: { by: independent-scrutineer, do: audit-submitted }
+    then: { steps: { audit-submitted: met, audit-answered: open } }

@@ -105,9 +105,14 @@ import org.candour.api.retention.StoredDataResponse;
 import org.candour.api.returns.AgencyMailsResponse;
 import org.candour.api.returns.ReturnCommandParser;
 import org.candour.api.returns.ReturnResponse;
+import org.candour.api.scrutiny.OutcomesResponse;
 import org.candour.api.scrutiny.PartnershipComparisonResponse;
 import org.candour.api.scrutiny.ReviewStatisticsResponse;
 import org.candour.api.scrutiny.SampleResponse;
+import org.candour.api.scrutiny.ScrutinyAuditCommandParser;
+import org.candour.api.scrutiny.ScrutinyAuditResponse;
+import org.candour.api.scrutiny.WorksheetResponse;
+import org.candour.api.scrutiny.WorkspaceResponse;
 import org.candour.api.subjectaccess.PersonSearchResponse;
 import org.candour.api.subjectaccess.SubjectAccessResource;
 import org.candour.api.view.DeadlineCalculationResponse;
@@ -124,8 +129,12 @@ import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.home.HomeView;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.minutes.MinutesView;
+import org.candour.application.outcomes.PartnershipFigures;
 import org.candour.application.publication.IdentifierKind;
 import org.candour.application.request.PolicyTextService;
+import org.candour.application.scrutinyaudit.AuditView;
+import org.candour.application.scrutinyaudit.Section;
+import org.candour.application.scrutinyaudit.Workspace;
 import org.candour.application.search.SearchResults;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.policy.ChangedSentence;
@@ -140,12 +149,14 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.criteria.Answer;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.ChangeKind;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.quorum.QuorumVerdict;
@@ -218,6 +229,28 @@ class SchemaTest {
           Map.entry("ScrutinyDays", PartnershipComparisonResponse.Days.class),
           Map.entry("ScrutinyReviews", ReviewStatisticsResponse.class),
           Map.entry("ScrutinyReview", ReviewStatisticsResponse.Review.class),
+          Map.entry("ScrutinyWorkspaces", WorkspaceResponse.All.class),
+          Map.entry("ScrutinyWorkspace", WorkspaceResponse.class),
+          Map.entry("ScrutinyTask", Workspace.Task.class),
+          Map.entry("ScrutinyDiaryEntry", Workspace.DiaryEntry.class),
+          Map.entry("ScrutinyMeeting", Workspace.Meeting.class),
+          Map.entry("ScrutinyAudit", ScrutinyAuditResponse.class),
+          Map.entry("ScrutinyWork", ScrutinyAuditResponse.Work.class),
+          Map.entry("ScrutinyCase", AuditView.Case.class),
+          Map.entry("ScrutinyRecommendation", AuditView.Recommendation.class),
+          Map.entry("ScrutinyWorksheet", WorksheetResponse.class),
+          Map.entry("ScrutinyOption", Option.class),
+          Map.entry("ScrutinyFile", WorksheetResponse.File.class),
+          Map.entry("ScrutinySection", Section.class),
+          Map.entry("ScrutinyLine", Section.Line.class),
+          Map.entry("ScrutinyReport", ScrutinyAuditResponse.Report.class),
+          Map.entry("ScrutinyOutcomes", OutcomesResponse.class),
+          Map.entry("ScrutinyOutcomeFigures", OutcomesResponse.Figures.class),
+          Map.entry("ScrutinyShare", OutcomesResponse.Share.class),
+          Map.entry("ScrutinyTimeliness", OutcomesResponse.Timeliness.class),
+          Map.entry("ScrutinyLimit", PartnershipFigures.Limit.class),
+          Map.entry("ScrutinyElapsed", OutcomesResponse.Elapsed.class),
+          Map.entry("ScrutinyCountedReview", OutcomesResponse.Review.class),
           Map.entry("Samples", SampleResponse.All.class),
           Map.entry("SampleRow", SampleResponse.Row.class),
           Map.entry("Sample", SampleResponse.class),
@@ -513,6 +546,10 @@ class SchemaTest {
     assertCodes("/MovedDate/properties/change", codes(MovedDate.Change.class));
     assertCodes("/Rule/properties/level", codes(Enforcement.class));
     assertCodes("/CasePart", codes(CasePartsResponse.Part.class));
+    assertCodes("/ScrutinyTask/properties/kind", codes(Workspace.TaskKind.class));
+    assertCodes("/ScrutinyCase/properties/state", codes(AuditView.CaseState.class));
+    assertCodes(
+        "/ScrutinyDiaryEntry/properties/activity", codes(ScrutinyAuditEvent.DiaryKind.class));
     assertCodes("/ChangeKind", codes(ChangeKind.class));
   }
 
@@ -579,6 +616,16 @@ class SchemaTest {
         .fieldNames()
         .forEachRemaining(described::add);
     assertEquals(ReportCommandParser.names(), described);
+  }
+
+  @Test
+  void describes_every_command_on_a_scrutiny_audit_and_no_other() {
+    Set<String> described = new TreeSet<>();
+    SCHEMAS
+        .at("/ScrutinyAuditEntry/discriminator/mapping")
+        .fieldNames()
+        .forEachRemaining(described::add);
+    assertEquals(ScrutinyAuditCommandParser.names(), described);
   }
 
   private static void assertCodes(String at, Set<String> codes) {

@@ -35,6 +35,7 @@ import org.candour.application.meetings.MeetingService;
 import org.candour.application.minutes.MinutesService;
 import org.candour.application.notes.NoteService;
 import org.candour.application.organisations.OrganisationService;
+import org.candour.application.outcomes.ComparisonService;
 import org.candour.application.overview.CaseOverviewService;
 import org.candour.application.people.InvitationAcceptance;
 import org.candour.application.people.PeopleService;
@@ -57,6 +58,7 @@ import org.candour.application.retention.RetentionService;
 import org.candour.application.returns.ReturnRequestService;
 import org.candour.application.returns.ReturnService;
 import org.candour.application.scrutiny.ScrutinyService;
+import org.candour.application.scrutinyaudit.ScrutinyAuditService;
 import org.candour.application.sharednotes.SharedNoteService;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
@@ -272,6 +274,16 @@ public class Casework {
   /** The offer of a newer bundled version of a partnership's framework. */
   public PolicyUpdateService policyUpdates() {
     return new PolicyUpdateService(queries);
+  }
+
+  /** Returns the service for a scrutineer's audits and diary. */
+  public ScrutinyAuditService scrutinyAudits() {
+    return new ScrutinyAuditService(runner, queries);
+  }
+
+  /** Returns the service that compares a scrutineer's partnerships. */
+  public ComparisonService comparisons() {
+    return new ComparisonService(queries);
   }
 
   public ScrutinyService scrutiny() {

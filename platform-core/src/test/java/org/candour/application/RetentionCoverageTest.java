@@ -41,6 +41,8 @@ class RetentionCoverageTest {
       ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn
       ContactDetailsRecorded ContactMade ContactNoted PromiseMade PromiseClosed
       RecommendationAnswered MeasureSet ImpactCheckBooked ImpactChecked
+      OwnDecisionRecorded WorksheetSaved WorksheetFiled ScrutinyReportDrafted
+      ScrutinyReportSubmitted DiaryEntryAdded
       RecordAnswered ReviewOpened ScrutinyNoted SittingPlanned StepDone""";
 
   /** These go with the record that they, or the entry they refer to, belong to. */
@@ -57,7 +59,7 @@ class RetentionCoverageTest {
   /** Components that hold an id, a code, a hash or text from the framework. */
   private static final String IDS =
       """
-      bodies business document standing
+      audit bodies business document standing
       addressedBy attended finding findings themes
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
@@ -66,7 +68,8 @@ class RetentionCoverageTest {
 
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
   private static final String PERMANENT_TEXT =
-      "DaysClosed.name OrganisationRecorded.location OrganisationRecorded.name SampleDrawn.seed";
+      "DaysClosed.name OrganisationRecorded.location OrganisationRecorded.name SampleDrawn.seed"
+          + " ScrutinySampleTaken.seed";
 
   private static List<JournalEvent> examples() {
     return StoredEntriesTest.entries()

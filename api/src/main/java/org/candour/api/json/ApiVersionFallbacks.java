@@ -36,6 +36,7 @@ import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.WebhookEvent;
 
@@ -272,6 +273,33 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   new Fallback(DECEMBER_26, MeetingEvent.MeetingCalled.class)),
               Map.entry(ReadKind.SEARCH, new Fallback(DECEMBER_26, ReadKind.CASE)),
               Map.entry(ReadKind.SUBJECT_ACCESS, new Fallback(DECEMBER_26, ReadKind.EXPORT)),
+              Map.entry(
+                  ScrutinyAuditEvent.ScrutinySampleTaken.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.BlindAuditBegan.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.OwnDecisionRecorded.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.WorksheetSaved.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.WorksheetFiled.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.ScrutinyReportDrafted.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.ScrutinyReportSubmitted.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.DiaryEntryAdded.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  ScrutinyAuditEvent.DiaryEntryRemoved.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(ReadKind.FILE, fallbackTo(ReadKind.PAPER)),
               Map.entry(FieldKind.CHRONOLOGY, fallbackTo(FieldKind.GROUP)),
               Map.entry(

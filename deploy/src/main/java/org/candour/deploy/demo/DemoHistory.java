@@ -24,8 +24,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 
 /**
- * The part of the demo that is added after its first page is served: two fictional partnerships,
- * and three years of imported history for every partnership.
+ * The part of the demo that is added after its first page is served: the scrutineer's audits, two
+ * fictional partnerships, and three years of imported history for every partnership.
  */
 @SingletonBean
 public class DemoHistory {
@@ -40,6 +40,7 @@ public class DemoHistory {
 
   /** Adds it all. Throws if a row is not imported. */
   public void seed() {
+    new DemoScrutiny(casework).seed();
     DemoDataFiles.read("fictional").forEach(this::open);
     JsonNode data = DemoDataFiles.read("history");
     data.path("partnerships").forEach(own -> importHistory(data, own));

@@ -40,8 +40,12 @@ class ScrutinyIT extends BrowserTest {
     BrowserUser v = new BrowserUser(page, "mk-together");
     v.signInAs("Imran Qureshi");
     assertEquals(200, page.navigate("/scrutiny").status());
-    v.assertShows("Figures that could identify a group of 1 to 4 cases are hidden");
+    v.assertShows("The paper withholds numbers from 1 to 4");
     checkPage(page, "compare", narrow);
+    for (String name : List.of("home", "concerns", "audits", "recommendations", "diary")) {
+      assertEquals(200, page.navigate("/scrutiny/" + name).status());
+      checkPage(page, name, narrow);
+    }
     v.open("/scrutiny");
     checkPage(page, "reviews", narrow);
     page.locator("nav a:has-text('Deadlines missed')").click();

@@ -86,7 +86,8 @@ final class CanaryRoutes {
   }
 
   static boolean isMainChannel(CrawlEndpoint route) {
-    return MAIN_CHANNELS.contains(route.what());
+    return MAIN_CHANNELS.contains(route.what())
+        || route.template().contains("{partnership}/scrutiny/audits");
   }
 
   static boolean isCaseIndependent(CrawlEndpoint route) {
@@ -128,6 +129,9 @@ final class CanaryRoutes {
   private List<String> values(String path, String name) {
     if (path.contains("/reports/{register}") && !name.equals("partnership")) {
       return subject.ids("report " + name);
+    }
+    if (path.contains("/scrutiny/audits/") && (name.equals("reference") || name.equals("place"))) {
+      return name.equals("place") ? List.of("1") : subject.ids("scrutiny audit");
     }
     return switch (name) {
       case "partnership",

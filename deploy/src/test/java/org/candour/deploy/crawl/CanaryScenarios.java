@@ -341,6 +341,7 @@ final class CanaryScenarios {
     steps.scrutinise();
     steps.agreeActions("council");
     steps.returnReport();
+    steps.audit();
     steps.finish();
     JsonNode draft = opened.post(UNIT, opened.api() + "/drafts", "{}");
     opened.remember("draft", draft.at("/draft/draft").asText());

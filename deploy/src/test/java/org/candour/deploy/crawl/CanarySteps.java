@@ -15,6 +15,7 @@ import static org.candour.deploy.crawl.Role.UNIT;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 
 /** The parts of a review that are the same in every framework, each storing its canaries. */
@@ -383,6 +384,57 @@ final class CanarySteps {
             day(-1),
             day(0));
     subject.remember("sample", drawn.at("/sample/place").asText());
+  }
+
+  /** Audits the decided case blind, replaces each draft, submits the report and writes a diary. */
+  void audit() {
+    String audits = subject.api() + "/scrutiny/audits";
+    String reference =
+        subject.post(SCRUTINEER, audits, "{'type': 'decision-audit'}").path("reference").asText();
+    String entries = audits + "/" + reference + "/entries";
+    JsonNode sampled =
+        subject.post(
+            SCRUTINEER,
+            entries,
+            "{'do': 'take-sample', 'from': '%s', 'to': '%s', 'size': 50, 'seed': 'canary', 'blind': true}",
+            day(-1),
+            day(0));
+    assertThat(sampled.at("/work/cases")).hasSize(1);
+    String blind = subject.get(SCRUTINEER, audits + "/" + reference + "/worksheets/1").toString();
+    assertThat(subject.disclosures().canariesIn(blind))
+        .contains(Canary.NARRATIVE)
+        .doesNotContain(Canary.DECISION_REASONS, Canary.RECOMMENDATION, Canary.REPORT_TEXT);
+    subject.post(
+        SCRUTINEER,
+        entries,
+        "{'do': 'record-own-decision', 'position': 1, 'option': '%s', 'reasons': '$OWN_DECISION'}",
+        subject.id("option"));
+    for (Canary notes : List.of(Canary.DRAFT_WORKSHEET, Canary.FILED_WORKSHEET)) {
+      subject.post(
+          SCRUTINEER,
+          entries,
+          "{'do': 'save-worksheet', 'position': 1, 'answers': {'scrutiny-verdict': 'agree', 'information-sufficient': true,"
+              + " 'criteria-applied': true, 'reasons-clear': true, 'audit-notes': '$%s'}}",
+          notes);
+    }
+    JsonNode draft =
+        subject.post(
+            SCRUTINEER, entries, "{'do': 'save-report', 'conclusions': '$DRAFT_AUDIT_REPORT'}");
+    draft =
+        subject.post(
+            SCRUTINEER,
+            entries,
+            "{'do': 'save-report', 'conclusions': '$AUDIT_REPORT', 'revision': %s}",
+            draft.at("/work/revision"));
+    subject.post(
+        SCRUTINEER, entries, "{'do': 'submit-report', 'revision': %s}", draft.at("/work/revision"));
+    subject.post(
+        SCRUTINEER,
+        subject.api() + "/scrutiny/diary",
+        "{'do': 'save-diary-entry', 'activity': 'other', 'on': '%s', 'subject': 'Visit', 'notes': '$DIARY_NOTE'}",
+        day(0));
+    subject.remember("scrutiny audit", reference);
+    subject.remember("matter", reference);
   }
 
   /** Stores what does not depend on the review's progress, and builds the packs. */

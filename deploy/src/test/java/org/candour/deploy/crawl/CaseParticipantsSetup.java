@@ -62,6 +62,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
     all.putAll(asked());
     all.put("kept", savedForm());
     String sample = cast.scrutineer().map(this::sampled).orElse("1");
+    all.putAll(audited());
     all.put("getSample:place", sample);
     all.put("samples/{place}:place", sample);
     String closure = closed();
@@ -201,6 +202,69 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
               }
               all.put("end-access:person", person);
             });
+    return all;
+  }
+
+  /**
+   * Returns the values for a scrutineer's audit. An audit shows the form for its sample or its
+   * worksheets, never both, so Kent's is left without a sample.
+   */
+  private Map<String, String> audited() {
+    String audit = "DAUD-2000-0001";
+    int position = 1;
+    String file = "0".repeat(26);
+    if (cast.scrutineer().isPresent()) {
+      CrawlUser scrutineer = cast.scrutineer().get();
+      String audits = base + "/scrutiny/audits";
+      JsonNode begun = TenantTestData.post(scrutineer, audits, "{'type': 'decision-audit'}");
+      audit = begun.path("reference").asText();
+      if (begun.path("canSample").asBoolean() && !base.endsWith("/kent")) {
+        begun =
+            TenantTestData.post(
+                scrutineer,
+                audits + "/" + audit + "/entries",
+                "{'do': 'take-sample', 'from': '2020-01-01', 'to': '2099-12-31', 'size': 50, 'seed': '1'}");
+      }
+      for (JsonNode sampled : begun.at("/work/cases").findParents("reference")) {
+        JsonNode sheet =
+            TenantTestData.get(
+                scrutineer, audits + "/" + audit + "/worksheets/" + sampled.path("position"));
+        if (!sheet.path("files").isEmpty()) {
+          position = sampled.path("position").asInt();
+          file = sheet.at("/files/0/file").asText();
+        }
+      }
+    }
+    Map<String, String> all = new HashMap<>();
+    for (String scope :
+        List.of("scrutiny/audits", "ScrutinyAudit", "ScrutinyWorksheet", "ScrutinyReport")) {
+      all.put(scope + ":reference", audit);
+      all.put(scope + ":place", Integer.toString(position));
+      all.put(scope + ":position", Integer.toString(position));
+      all.put(scope + ":file", file);
+    }
+    all.put("recordOnScrutinyAudit leave-out-case:position", position == 1 ? "2" : "1");
+    all.put("beginScrutinyAudit:type", "decision-audit");
+    Map.of(
+            "from",
+            "2020-01-01",
+            "to",
+            "2099-12-31",
+            "size",
+            "5",
+            "seed",
+            "1",
+            "reasons",
+            "A few words.",
+            "reason",
+            "A few words.")
+        .forEach((name, value) -> all.put("recordOnScrutinyAudit:" + name, value));
+    all.put("recordInScrutinyDiary:on", "2026-01-14");
+    for (String scope : List.of("Outcomes", "GET /scrutiny", "{partnership}/scrutiny/d")) {
+      List.of("type", "year", "years", "received", "show", "entry")
+          .forEach(name -> all.put(scope + ":" + name, ""));
+    }
+    all.put("scrutiny/audits:edit", "false");
     return all;
   }
 

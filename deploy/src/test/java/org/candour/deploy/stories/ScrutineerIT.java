@@ -36,11 +36,12 @@ class ScrutineerIT extends AbstractUserStory {
   }
 
   private void comparesPartnerships(StoryUser imran) {
-    imran.reads("Choose a partnership", "MK Together", "Kent", "Wrenfield", "Carrowby");
+    imran.reads("Coming up", "MK Together", "Kent", "Wrenfield", "Carrowby");
     imran.readsNothingOf("Dudley");
     job("Compare partnerships");
-    imran.follows("Compare your partnerships");
-    imran.reads("Figures that could identify a group of 1 to 4 cases are hidden");
+    imran.follows("Compare");
+    imran.follows("Compare stages and concerns");
+    imran.reads("Number of reviews with each concern");
     job("");
     imran.readsNothingOf("Dudley");
     imran.follows("MK Together");

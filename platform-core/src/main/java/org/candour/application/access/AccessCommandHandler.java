@@ -27,6 +27,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
 import org.candour.engine.participants.AccessRecord;
 import org.candour.engine.text.NameComparator;
+import org.candour.engine.validation.Authority;
 
 /** Appends access-related entries to a case journal and builds the view of who has access. */
 record AccessCommandHandler(CaseCommandHandler cases) {
@@ -156,8 +157,15 @@ record AccessCommandHandler(CaseCommandHandler cases) {
         .toList();
   }
 
+  /** A blind audit is listed only once its author can no longer end it themselves. */
   private List<AccessView.Excluded> excluded(AccessRecord record) {
+    Authority today =
+        Authority.at(change().now(), change().data().history(), change().data().appointments());
     return record.excluded().entrySet().stream()
+        .filter(
+            entry ->
+                record.conflicts().containsKey(entry.getKey())
+                    || !today.scrutinises(entry.getKey()))
         .map(
             entry ->
                 new AccessView.Excluded(

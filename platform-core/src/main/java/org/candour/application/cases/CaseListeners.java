@@ -15,6 +15,7 @@ final class CaseListeners {
       List.of(
           new ListedCaseCheck(),
           new DuplicateReportCheck(),
+          new ScrutinyReportCheck(),
           new ConfirmationProjector(),
           new ActionProjector(),
           new LearningProjector(),

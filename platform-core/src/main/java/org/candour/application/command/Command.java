@@ -43,6 +43,7 @@ public sealed interface Command
         ReturnCommand,
         ReturnRequestCommand,
         SamplingCommand,
+        ScrutinyAuditCommand,
         WebhookCommand {
   /** Returns the command's name, which scopes an idempotency key. */
   default String operation() {

@@ -49,6 +49,44 @@ public record ReviewComparison(
     return rows;
   }
 
+  /** Returns the same without suppression, for a reader who may open every counted case. */
+  static List<ReviewComparison> exact(String partnership, String name, List<ReviewFigures> all) {
+    List<ReviewComparison> rows = new ArrayList<>();
+    new TreeMap<>(all.stream().collect(Collectors.groupingBy(ReviewFigures::concept)))
+        .forEach(
+            (concept, reviews) -> {
+              Map<Stage, Days> stages = new EnumMap<>(Stage.class);
+              for (Stage stage : Stage.values()) {
+                long[] days = days(reviews, stage);
+                if (days.length > 0) {
+                  stages.put(
+                      stage,
+                      new Days(
+                          SuppressibleFigure.shown(days.length),
+                          SuppressibleFigure.shown(lowerMedian(days)),
+                          SuppressibleFigure.shown(percentile80(days))));
+                }
+              }
+              rows.add(
+                  new ReviewComparison(
+                      partnership,
+                      name,
+                      concept,
+                      SuppressibleFigure.shown(reviews.size()),
+                      stages,
+                      Arrays.stream(ScrutinyConcern.values())
+                          .collect(
+                              Collectors.toMap(
+                                  concern -> concern,
+                                  concern ->
+                                      SuppressibleFigure.shown(
+                                          reviews.stream()
+                                              .filter(review -> concern.in(review) > 0)
+                                              .count())))));
+            });
+    return rows;
+  }
+
   private static ReviewComparison of(
       String partnership, String name, String concept, List<ReviewFigures> reviews) {
     // with so few reviews, any further statistic could reveal one review's outcome

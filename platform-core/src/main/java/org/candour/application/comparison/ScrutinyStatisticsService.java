@@ -55,6 +55,20 @@ public class ScrutinyStatisticsService {
     return rows;
   }
 
+  /** Returns the same statistics in full, as a scrutineer may open every case that they count. */
+  public List<ReviewComparison> compareExactly(PersonId person, InclusiveDateRange period) {
+    return appointedIn(person).stream()
+        .flatMap(
+            caller ->
+                reviews(caller.who(), period).stream()
+                    .flatMap(
+                        all ->
+                            ReviewComparison.exact(
+                                caller.who().partnership().value(), caller.framework().name(), all)
+                                .stream()))
+        .toList();
+  }
+
   /**
    * Returns a partnership's individual reviews, or empty unless the user scrutinises or runs it.
    */

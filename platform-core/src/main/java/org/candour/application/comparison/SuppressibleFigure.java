@@ -35,7 +35,7 @@ public record SuppressibleFigure(OptionalLong value) {
     return cases >= FEW ? shown(number) : SUPPRESSED;
   }
 
-  private static SuppressibleFigure shown(long number) {
+  static SuppressibleFigure shown(long number) {
     return new SuppressibleFigure(OptionalLong.of(number));
   }
 

@@ -246,6 +246,15 @@ public class AttachmentService {
         .flatMap(file -> opened(user, target, file));
   }
 
+  /** Opens a file for which another service has checked and logged the user's access. */
+  public Optional<OpenedFile> openChecked(TenantUser user, FileView file) {
+    return store
+        .inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()))
+        .filter(row -> row.key().isPresent() && file.state() == FileView.State.OPENS)
+        .map(row -> opened(user, file, row));
+  }
+
   private Optional<OpenedFile> opened(TenantUser user, AttachmentTarget target, FileView file) {
     Optional<FileRow> row =
         store.inTransactionWithRetry(

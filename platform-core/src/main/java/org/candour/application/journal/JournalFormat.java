@@ -36,6 +36,7 @@ import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.SamplingEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PersonId;
 
@@ -120,6 +121,7 @@ public final class JournalFormat {
             .addMixIn(Sitting.class, SittingMixin.class)
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
+            .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
             .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
             .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
             .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
@@ -195,6 +197,12 @@ public final class JournalFormat {
 
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<Long> notice();
+  }
+
+  /** Omits an absent audit, to match entries written before the field existed. */
+  interface SampleMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> audit();
   }
 
   /** Omits an absent document, to match entries written before the field existed. */

@@ -29,6 +29,7 @@ import org.candour.domain.form.CaseReferences;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.engine.Engine;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
@@ -160,6 +161,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     Caller caller = request.caller();
     if (caller.closed()
         || !isCurrent(request, type)
+        || ScrutinyRules.of(type).applies()
         || type.matter().orElseThrow().holdsMeetingActions()) {
       return false;
     }

@@ -27,7 +27,9 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -38,6 +40,7 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.DutyHistory;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.meetings.RecurringObligation;
+import org.candour.engine.scrutiny.Diary;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -58,7 +61,7 @@ public record RecurringDutyCalculator(
   }
 
   /** Returns the body's view, or empty if the framework has no such body. */
-  Optional<BodyView> of(PersonId by, String body) {
+  public Optional<BodyView> of(PersonId by, String body) {
     return framework()
         .filter(f -> body.equals(BodyFile.NO_BODY) || f.bodies().containsKey(body))
         .map(f -> of(f, by, body, journal(body)));
@@ -164,6 +167,12 @@ public record RecurringDutyCalculator(
    * not.
    */
   private List<LocalDate> finished(String type) {
+    if (framework()
+        .flatMap(version -> version.pathway(type))
+        .filter(found -> ScrutinyRules.of(found).applies())
+        .isPresent()) {
+      return scrutinised(type);
+    }
     return tx.repository(MatterRepository.class).ofType(p, type).stream()
         .filter(row -> row.status().equals("concluded"))
         .flatMap(row -> data.caseFile(row, now).assessment().matter().stream())
@@ -171,6 +180,23 @@ public record RecurringDutyCalculator(
         .flatMap(matter -> matter.ended().stream())
         .map(ending -> ending.when().day())
         .toList();
+  }
+
+  /**
+   * A scrutineer's duty is met by their report or one-to-one, however long the board then takes.
+   */
+  private List<LocalDate> scrutinised(String type) {
+    List<LocalDate> days = new ArrayList<>();
+    for (CaseRow row : tx.repository(MatterRepository.class).ofType(p, type)) {
+      if (!row.status().equals(JournalWriter.MISTAKE)) {
+        List<JournalEntry> journal = data.caseFile(row, now).journal().entries();
+        days.addAll(Diary.oneToOnes(journal));
+        journal.stream()
+            .filter(entry -> entry.what() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted)
+            .forEach(entry -> days.add(entry.metadata().happened().day()));
+      }
+    }
+    return days;
   }
 
   private static boolean dependsOnCases(Framework framework, String body) {

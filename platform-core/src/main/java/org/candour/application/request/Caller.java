@@ -19,6 +19,7 @@ import org.candour.engine.validation.Authority;
  * @param scrutineer whether they hold a scrutineer post
  * @param closed whether the partnership is closed, and so read-only
  * @param role selects their menu and home page
+ * @param scrutinises whether they are a scrutineer or hold a post that audits decisions
  */
 public record Caller(
     TenantUser who,
@@ -29,7 +30,33 @@ public record Caller(
     boolean scrutineer,
     Framework framework,
     boolean closed,
-    PrimaryRole role) {
+    PrimaryRole role,
+    boolean scrutinises) {
+
+  /** Creates a caller who has the scrutiny pages only if they are a scrutineer. */
+  public Caller(
+      TenantUser who,
+      String name,
+      List<String> capacities,
+      Set<String> agencies,
+      boolean inBusinessUnit,
+      boolean scrutineer,
+      Framework framework,
+      boolean closed,
+      PrimaryRole role) {
+    this(
+        who,
+        name,
+        capacities,
+        agencies,
+        inBusinessUnit,
+        scrutineer,
+        framework,
+        closed,
+        role,
+        scrutineer);
+  }
+
   /** The refusal for any write to a closed partnership. */
   public static final Reason CLOSED =
       Reason.authority(
@@ -79,7 +106,8 @@ public record Caller(
                     authority.isScrutineer(user.person()),
                     f,
                     data.closed(),
-                    PrimaryRole.of(user.person(), authority, f)));
+                    PrimaryRole.of(user.person(), authority, f),
+                    authority.scrutinises(user.person())));
   }
 
   /**

@@ -1,6 +1,8 @@
 package org.candour.application.scrutiny;
 
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import org.candour.domain.journal.SamplingEvent.SampleDrawn;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
+import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.engine.scrutiny.SampleDraw;
 import org.candour.engine.scrutiny.SamplingFrame;
@@ -56,6 +59,16 @@ public record AuditSampler(RequestContext request) {
         population.size(),
         SampleDraw.hash(population),
         new SampleDraw(drawSample.seed(), Math.max(0, drawSample.size())).of(population));
+  }
+
+  /** Returns the review to audit in each case that an audit could draw, by reference. */
+  public Map<String, String> decidedReviews(SamplingFrame frame, PersonId auditor, Instant at) {
+    Map<String, String> reviews = new HashMap<>();
+    for (StoredCase stored : candidates(frame)) {
+      AuditedDecision.eligible(stored.caseFile(), frame, auditor, at)
+          .ifPresent(decision -> reviews.put(stored.reference(), decision.review().review()));
+    }
+    return reviews;
   }
 
   private PartnershipId partnership() {
@@ -180,6 +193,17 @@ public record AuditSampler(RequestContext request) {
 
   private SampleView.Repeated repeatDraw(JournalEntry entry, SampleDrawn sampleDrawn) {
     SamplingFrame frame = frame(sampleDrawn);
+    if (sampleDrawn.audit().isPresent()) {
+      Set<String> then =
+          decidedReviews(frame, entry.metadata().by().person(), entry.metadata().recorded())
+              .keySet();
+      int change = then.size() - sampleDrawn.population();
+      return new SampleView.Repeated(
+          SampleDraw.hash(then).equals(sampleDrawn.populationHash()),
+          then.size(),
+          Math.max(0, change),
+          Math.max(0, -change));
+    }
     List<StoredCase> population =
         candidates(frame).stream()
             .filter(c -> frame.includes(c.caseFile(), person(), request.now()))

@@ -10,6 +10,8 @@ public final class NotSearched {
   private static final String ATTACHMENTS =
       "Text in pictures, scans, unreadable files and files attached to emails, text that a file hides, documents with a shape in front of their text, and anything after the first million characters of a file";
   private static final String PRIVATE_NOTES = "Other people’s private notes";
+  private static final String SCRUTINY_DRAFTS =
+      "A scrutineer’s diary, and their worksheets and report until it is submitted";
   private static final String DRAFT_RETURNS = "Draft returns and their files, until they are sent";
   private static final String OTHER_MEETING_TEXT =
       "The chair’s comments on minutes, drafts of minutes that were replaced, reasons in a"
@@ -35,6 +37,7 @@ public final class NotSearched {
           "Any case that is closed to the person searching by a conflict of interest, with its"
               + " minutes and the files of meetings that discussed it",
           "Anything that the partnership’s policy withholds from the business unit",
+          SCRUTINY_DRAFTS,
           ATTACHMENTS,
           DRAFT_RETURNS,
           PRIVATE_NOTES,

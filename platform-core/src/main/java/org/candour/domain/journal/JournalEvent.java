@@ -45,6 +45,7 @@ public sealed interface JournalEvent
         RetentionEvent,
         ReviewEvent,
         SamplingEvent,
+        ScrutinyAuditEvent,
         ScrutinyEvent,
         StepEvent,
         WebhookEvent {

@@ -21,6 +21,7 @@ public sealed interface SamplingEvent extends JournalEvent {
    * @param populationHash the SHA-256 of their references in order, each followed by a newline, in
    *     hex
    * @param drawn the references of the sampled cases, in draw order
+   * @param audit the reference of the audit that it was drawn for, from decided reviews only
    */
   @Stored("sample-drawn")
   record SampleDrawn(
@@ -31,8 +32,23 @@ public sealed interface SamplingEvent extends JournalEvent {
       LocalDate to,
       int population,
       String populationHash,
-      List<String> drawn)
+      List<String> drawn,
+      Optional<String> audit)
       implements SamplingEvent {
+
+    /** Creates a sample that belongs to no audit. */
+    public SampleDrawn(
+        String seed,
+        int size,
+        Optional<String> concept,
+        LocalDate from,
+        LocalDate to,
+        int population,
+        String populationHash,
+        List<String> drawn) {
+      this(seed, size, concept, from, to, population, populationHash, drawn, Optional.empty());
+    }
+
     /** The components that are withheld together. */
     public static final Set<String> FIGURES = Set.of("size", "population", "populationHash");
 
@@ -45,7 +61,7 @@ public sealed interface SamplingEvent extends JournalEvent {
      * who may not know how many other cases exist.
      */
     public SampleDrawn withholding(List<String> shown) {
-      return new SampleDrawn(seed, 0, concept, from, to, 0, "", shown);
+      return new SampleDrawn(seed, 0, concept, from, to, 0, "", shown, audit);
     }
 
     /**

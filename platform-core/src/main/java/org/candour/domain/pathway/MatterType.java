@@ -23,7 +23,8 @@ public record MatterType(
     List<String> score,
     List<String> nextAgenda,
     boolean holdsMeetingActions,
-    Optional<PeriodReportTemplate> periodReport) {
+    Optional<PeriodReportTemplate> periodReport,
+    ScrutinyRules scrutiny) {
   /** The id of the question that every matter is opened with. */
   public static final String TITLE = "title";
 

@@ -199,8 +199,11 @@ public record ReviewType(
 
   /** Returns the fields of the referral and of all steps. */
   public Stream<Field> questions() {
-    return Stream.concat(
-            referral.asks().stream(), steps.stream().flatMap(step -> step.asks().stream()))
+    return Stream.of(
+            referral.asks().stream(),
+            steps.stream().flatMap(step -> step.asks().stream()),
+            ScrutinyRules.of(this).asks().stream())
+        .flatMap(questions -> questions)
         .map(PathwayQuestion::field);
   }
 

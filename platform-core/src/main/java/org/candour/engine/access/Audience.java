@@ -50,6 +50,8 @@ public enum Audience {
   RETENTION_MANAGERS,
   /** The business unit and the scrutineer. Full readers see an erasure without its reason. */
   AUDITORS,
+  /** Only its author: a scrutineer's drafts and diary. */
+  AUTHOR,
   /** Everyone in the partnership. Any free text is for the body's members and the auditors. */
   MEETING,
   /** The full readers of the review on the agenda, and the guests invited to that item. */

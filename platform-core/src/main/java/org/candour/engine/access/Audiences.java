@@ -38,6 +38,7 @@ import org.candour.domain.journal.RestoreEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.SamplingEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.journal.WebhookEvent;
 
@@ -83,6 +84,7 @@ public final class Audiences {
                   ReportEvent.ReportSubmitted.class,
                   ReportEvent.ReportSignedOff.class,
                   ReportEvent.ReportReturned.class,
+                  ScrutinyAuditEvent.ScrutinyReportSubmitted.class,
                   ReportEvent.ReportSectionRequested.class,
                   ReportEvent.ReportFiguresFrozen.class,
                   ScrutinyEvent.ScrutinyNoted.class,
@@ -151,6 +153,16 @@ public final class Audiences {
                   CommissionEvent.ReviewerAppointed.class,
                   CommissionEvent.ReviewerRemoved.class,
                   CommissionEvent.CostRecorded.class)),
+          Map.entry(
+              Audience.AUTHOR,
+              List.of(
+                  ScrutinyAuditEvent.ScrutinySampleTaken.class,
+                  ScrutinyAuditEvent.BlindAuditBegan.class,
+                  ScrutinyAuditEvent.OwnDecisionRecorded.class,
+                  ScrutinyAuditEvent.WorksheetSaved.class,
+                  ScrutinyAuditEvent.ScrutinyReportDrafted.class,
+                  ScrutinyAuditEvent.DiaryEntryAdded.class,
+                  ScrutinyAuditEvent.DiaryEntryRemoved.class)),
           Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
           Map.entry(
               Audience.AMENDED_ENTRY,
@@ -223,6 +235,7 @@ public final class Audiences {
                   AppointmentEvent.Appointed.class,
                   AppointmentEvent.AppointmentEnded.class,
                   SamplingEvent.SampleDrawn.class,
+                  ScrutinyAuditEvent.WorksheetFiled.class,
                   PolicyEvent.PolicySent.class,
                   PolicyEvent.PolicyApproved.class,
                   PolicyEvent.PolicyReturned.class,

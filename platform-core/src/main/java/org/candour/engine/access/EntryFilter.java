@@ -132,6 +132,7 @@ final class EntryFilter {
       case ACCESS_MANAGERS -> reasonFor(reader.managesAccess(), reads, event);
       case CONFLICT_MANAGERS, RETENTION_MANAGERS ->
           reasonFor(reader.inBusinessUnit(), reads, event);
+      case AUTHOR -> Disclosure.HIDDEN;
       case AUDITORS -> reasonFor(reader.audits(), reads, event);
       case MEETING, AGENDA_ITEM, MEETING_PAPERS -> Disclosure.HIDDEN; // not in a case's journal
     };

@@ -17,8 +17,10 @@ import org.candour.domain.journal.ActionPlanEvent.MeasureSet;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.pathway.PlanRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.SpellingSuggester;
@@ -54,7 +56,13 @@ public record ActionValidator(
       action(actionReported.action()).ifPresent(action -> validateReport(actionReported, action));
       return;
     }
-    if (!authority.isBusinessUnit(proposal.by().person())) {
+    if (isInScrutinyReport(event)) {
+      if (proposal.what().stream()
+          .noneMatch(ScrutinyAuditEvent.ScrutinyReportSubmitted.class::isInstance)) {
+        result.addViolation(
+            Reason.authority("Only the scrutineer can add a recommendation to their report."));
+      }
+    } else if (!authority.isBusinessUnit(proposal.by().person())) {
       result.addViolation(
           Reason.authority("Only the business unit can manage recommendations and actions.")
               .withRemedy("Ask the business unit to record it."));
@@ -95,6 +103,14 @@ public record ActionValidator(
     } else {
       throw new IllegalArgumentException("No validation for " + event.getClass());
     }
+  }
+
+  private boolean isInScrutinyReport(ActionPlanEvent event) {
+    return event instanceof Recommended recommended
+        && recommended.step().isPresent()
+        && now.matter()
+            .flatMap(matter -> ScrutinyRules.of(matter.type()).report())
+            .equals(recommended.step());
   }
 
   private Optional<ImpactValidator> impactOf(ActionEvent event) {

@@ -103,7 +103,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
   // --- conflicts of interest ---
 
   private void validateConflictDeclared(PersonId person) {
-    if (record().excluded().containsKey(person)) {
+    if (record().conflicts().containsKey(person)) {
       result.addViolation(
           Reason.integrity("person", "This conflict of interest has already been declared."));
     }

@@ -35,6 +35,7 @@ import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.StepGuard;
@@ -112,6 +113,8 @@ public final class CaseEventValidator {
       DecisionEventValidator.validate(decisionEvent, context, caseFile, result);
     } else if (event instanceof CorrectionEvent correctionEvent) {
       CorrectionEventValidator.validate(correctionEvent, context, caseFile, result);
+    } else if (event instanceof ScrutinyAuditEvent auditEvent) {
+      ScrutinyAuditValidator.validate(auditEvent, context, result);
     } else if (event instanceof ScrutinyEvent scrutinyEvent) {
       ScrutinyValidator.validate(scrutinyEvent, context, caseFile, result);
     } else if (event instanceof CommissionEvent commissionEvent) {

@@ -156,6 +156,13 @@ final class CorrectionValidator {
               .withRemedy("Publish a corrected edition, or withdraw the publication."));
       return;
     }
+    if (ScrutinyAuditValidator.isFixed(event, context)) {
+      result.addViolation(
+          Reason.integrity("place", "A scrutineer’s audit cannot be corrected in the history.")
+              .withRemedy(
+                  "The scrutineer can change a draft on the audit’s pages. A submitted report is final."));
+      return;
+    }
     if (event instanceof ReportEvent) {
       result.addViolation(
           Reason.integrity("place", "The history of a report cannot be corrected.")

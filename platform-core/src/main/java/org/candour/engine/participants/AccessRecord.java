@@ -21,6 +21,7 @@ import org.candour.domain.journal.AccessEvent.TakesPart;
 import org.candour.domain.journal.AccessEvent.TakesPartNoLonger;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.KnownEntry;
@@ -29,14 +30,16 @@ import org.candour.engine.validation.KnownEntry;
  * The access data in a case's journal, beyond what follows from posts, seats and agencies. Expiry
  * is not recorded: a grant simply ends after its last day.
  *
- * @param excluded the people with a conflict of interest, and since when
+ * @param conflicts the people with a conflict of interest, and since when
+ * @param blind the people who are auditing the case blind, and since when
  * @param waiting the pending access requests, by person
  * @param given the last day (inclusive) of each person's granted access
  * @param declared the ids of the framework declarations that each person has made
  * @param parts the representatives of each agency, by agency id
  */
 public record AccessRecord(
-    Map<PersonId, EventTime> excluded,
+    Map<PersonId, EventTime> conflicts,
+    Map<PersonId, EventTime> blind,
     Map<PersonId, PendingRequest> waiting,
     Map<PersonId, LocalDate> given,
     Map<PersonId, Set<String>> declared,
@@ -81,6 +84,7 @@ public record AccessRecord(
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
             new LinkedHashMap<>(),
+            new LinkedHashMap<>(),
             new LinkedHashMap<>());
     for (KnownEntry known : new ArrayList<>(KnownEntry.upTo(Instant.MAX, journal))) {
       if (known.isActive()) {
@@ -93,9 +97,15 @@ public record AccessRecord(
   private void read(KnownEntry known) {
     JournalEvent event = known.what();
     if (event instanceof ConflictDeclared conflictDeclared) {
-      excluded.put(conflictDeclared.person(), known.happened());
+      conflicts.put(conflictDeclared.person(), known.happened());
+      blind.remove(conflictDeclared.person());
     } else if (event instanceof ConflictEnded conflictEnded) {
-      excluded.remove(conflictEnded.person());
+      conflicts.remove(conflictEnded.person());
+      blind.remove(conflictEnded.person());
+    } else if (event instanceof ScrutinyAuditEvent.BlindAuditBegan) {
+      blind.put(known.entry().metadata().by().person(), known.happened());
+    } else if (event instanceof ScrutinyAuditEvent.OwnDecisionRecorded) {
+      blind.remove(known.entry().metadata().by().person());
     } else if (event instanceof DeclarationsMade declarationsMade) {
       declared
           .computeIfAbsent(declarationsMade.person(), person -> new HashSet<>())
@@ -120,6 +130,16 @@ public record AccessRecord(
           takesPartNoLonger.agency(),
           representativesOf(takesPartNoLonger.agency()).without(takesPartNoLonger.person()));
     }
+  }
+
+  /** Returns everyone to whom the case is closed, whatever their roles, and since when. */
+  public Map<PersonId, EventTime> excluded() {
+    if (blind.isEmpty()) {
+      return conflicts;
+    }
+    Map<PersonId, EventTime> all = new LinkedHashMap<>(blind);
+    all.putAll(conflicts);
+    return all;
   }
 
   /** Returns an agency's representatives. */

@@ -1,6 +1,5 @@
 package org.candour.engine.people;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +18,9 @@ final class SampleValidator {
   private SampleValidator() {}
 
   static void validate(SampleDrawn sampleDrawn, PeopleContext context, ValidationResult result) {
-    if (!context.isScrutineer()) {
+    if (!context.isScrutineer()
+        && !(sampleDrawn.audit().isPresent()
+            && context.authority().scrutinises(context.proposal().by().person()))) {
       result.addViolation(
           Reason.authority("Only the scrutineer can choose an audit sample.")
               .withRemedy("Ask the scrutineer to choose it."));
@@ -29,32 +30,13 @@ final class SampleValidator {
           Reason.integrity("basis", "A sample cannot be recorded as a past event.")
               .withRemedy("Choose the sample now."));
     }
-    List<Reason> wrong = checkParameters(sampleDrawn);
+    List<Reason> wrong =
+        SampleDraw.validate(
+            sampleDrawn.seed(), sampleDrawn.size(), sampleDrawn.from(), sampleDrawn.to());
     result.addViolation(wrong);
     if (wrong.isEmpty()) {
       result.addViolation(checkDraw(sampleDrawn));
     }
-  }
-
-  private static List<Reason> checkParameters(SampleDrawn sampleDrawn) {
-    List<Reason> wrong = new ArrayList<>();
-    if (sampleDrawn.size() < 1 || sampleDrawn.size() > SampleDraw.MOST) {
-      wrong.add(
-          Reason.input(
-              "size", "The sample size must be between 1 and " + SampleDraw.MOST + " cases."));
-    }
-    if (!SampleDraw.isSeed(sampleDrawn.seed())) {
-      wrong.add(
-          Reason.input(
-              "seed",
-              "The seed must be 1 to "
-                  + SampleDraw.LONGEST_SEED
-                  + " letters (a to z), numbers or hyphens, with no spaces."));
-    }
-    if (sampleDrawn.to().isBefore(sampleDrawn.from())) {
-      wrong.add(Reason.input("to", "The end date must be the same as or after the start date."));
-    }
-    return wrong;
   }
 
   private static Optional<Reason> checkDraw(SampleDrawn sampleDrawn) {

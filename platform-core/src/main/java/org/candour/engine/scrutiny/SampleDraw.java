@@ -3,11 +3,14 @@ package org.candour.engine.scrutiny;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.candour.domain.rule.Reason;
 
 /**
  * A reproducible method of drawing an audit sample. Each case's number is the SHA-256 hash of the
@@ -30,6 +33,26 @@ public record SampleDraw(String seed, int size) {
    */
   public static boolean isSeed(String text) {
     return text.matches("[A-Za-z0-9-]{1," + LONGEST_SEED + "}");
+  }
+
+  /** Returns what is wrong with the parameters of a draw. */
+  public static List<Reason> validate(String seed, int size, LocalDate from, LocalDate to) {
+    List<Reason> wrong = new ArrayList<>();
+    if (size < 1 || size > MOST) {
+      wrong.add(Reason.input("size", "The sample size must be between 1 and " + MOST + " cases."));
+    }
+    if (!isSeed(seed)) {
+      wrong.add(
+          Reason.input(
+              "seed",
+              "The seed must be 1 to "
+                  + LONGEST_SEED
+                  + " letters (a to z), numbers or hyphens, with no spaces."));
+    }
+    if (to.isBefore(from)) {
+      wrong.add(Reason.input("to", "The end date must be the same as or after the start date."));
+    }
+    return wrong;
   }
 
   /** Draws from these references and returns the sample in draw order. */

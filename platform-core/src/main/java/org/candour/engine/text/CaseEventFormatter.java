@@ -18,6 +18,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 
 /** Dispatches each event in a case's journal to the formatter of its feature. */
@@ -39,6 +40,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof CorrectionEvent correctionEvent) {
       return new CorrectionEntryFormatter(names).text(correctionEvent);
+    }
+    if (event instanceof ScrutinyAuditEvent auditEvent) {
+      return ScrutinyAuditEntryFormatter.text(auditEvent);
     }
     if (event instanceof ScrutinyEvent scrutinyEvent) {
       return ScrutinyEntryFormatter.text(scrutinyEvent);

@@ -20,6 +20,8 @@ import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 
 /** Looks up the framework's display names for the ids in entries. */
@@ -79,6 +81,15 @@ public final class FrameworkNames {
       case PublicationEvent.EDITION_NOTE -> "What has changed";
       case PublicationEvent.MATCH_REASON -> "Why the details found can be published";
       case PublicationEvent.ADDRESS -> "Web address";
+      case ScrutinyAuditEvent.OWN_OPTION -> "Scrutineer’s own decision";
+      case ScrutinyAuditEvent.OWN_REASONS -> "Scrutineer’s reasons";
+      case ScrutinyAuditEvent.FINDINGS -> "Findings";
+      case ScrutinyAuditEvent.CONCLUSIONS -> "Conclusions";
+      case ScrutinyAuditEvent.TOTALS -> "Results";
+      case ScrutinyAuditEvent.SUBJECT -> "Subject";
+      case ScrutinyAuditEvent.NOTES -> "Notes";
+      case ScrutinyRules.VERDICT_ID -> ScrutinyRules.VERDICT.label();
+      case ScrutinyRules.POINT_ID -> "Point for the report";
       case AttachedFile.NAME -> "File";
       case AttachedFile.HASH -> "SHA-256 of the file";
       default -> id;

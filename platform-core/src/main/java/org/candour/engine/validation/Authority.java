@@ -21,6 +21,8 @@ import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 
@@ -76,6 +78,27 @@ public record Authority(Optional<Framework> framework, Appointments appointments
   /** Returns whether the person is a scrutineer. */
   public boolean isScrutineer(PersonId person) {
     return postsOf(person).stream().anyMatch(scrutineerPosts()::contains);
+  }
+
+  /**
+   * Returns whether the person is a scrutineer, or holds a post that audits decisions, as an
+   * independent chair may. Such a post gives no further access to cases.
+   */
+  public boolean scrutinises(PersonId person) {
+    return isScrutineer(person)
+        || framework.stream()
+            .flatMap(version -> version.matterTypes().stream())
+            .anyMatch(type -> audits(person, type));
+  }
+
+  /** Returns whether the person holds the post that carries out this type of audit. */
+  public boolean audits(PersonId person, ReviewType type) {
+    return ScrutinyRules.reportStep(type)
+        .filter(
+            step ->
+                step.owner() instanceof Owner.HolderOf holder
+                    && postsOf(person).contains(holder.post()))
+        .isPresent();
   }
 
   /** Returns everyone in the business unit. */

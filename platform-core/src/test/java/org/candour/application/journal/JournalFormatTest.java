@@ -131,6 +131,7 @@ import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.journal.SamplingEvent.SampleDrawn;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
 import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.journal.Sitting;
@@ -215,6 +216,29 @@ class JournalFormatTest {
         new Corrected(3, "died", ANSWERS),
         new ValuesErased(List.of(new Erasure(2, "name", "v1")), ANSWERS),
         new ScrutinyNoted(ScrutinyNoted.Note.CHALLENGE, ANSWERS),
+        new ScrutinyAuditEvent.ScrutinySampleTaken(
+            NOW.day(),
+            NOW.day(),
+            Optional.empty(),
+            "1",
+            2,
+            "00ff",
+            true,
+            List.of("NS-1"),
+            List.of("r1")),
+        new ScrutinyAuditEvent.BlindAuditBegan("DAUD-1"),
+        new ScrutinyAuditEvent.OwnDecisionRecorded("DAUD-1", ANSWERS),
+        new ScrutinyAuditEvent.WorksheetSaved("DAUD-1", ANSWERS),
+        new ScrutinyAuditEvent.WorksheetFiled("DAUD-1", ANSWERS),
+        new ScrutinyAuditEvent.ScrutinyReportDrafted(ANSWERS),
+        new ScrutinyAuditEvent.ScrutinyReportSubmitted(NOW.day(), NOW.day(), ANSWERS),
+        new ScrutinyAuditEvent.DiaryEntryAdded(
+            ScrutinyAuditEvent.DiaryKind.OBSERVATION,
+            NOW.day(),
+            Optional.of("panel"),
+            Optional.of("m1"),
+            ANSWERS),
+        new ScrutinyAuditEvent.DiaryEntryRemoved(3),
         new ChallengeAnswered(4, ANSWERS),
         new NoteEvent.CaseNoteAdded(ANSWERS),
         new LearningEvent.FindingRecorded("review-1", "f1", Map.of()),

@@ -220,7 +220,9 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     List<JournalEvent> what = new ArrayList<>();
     if (!run.isCaseOpened()) {
       what.add(new ReviewEvent.CaseOpened("EX-2026-0001"));
-      what.add(new ReviewEvent.FactsRecorded(example.facts()));
+      if (type.matter().isEmpty() || !example.facts().values().isEmpty()) {
+        what.add(new ReviewEvent.FactsRecorded(example.facts()));
+      }
     }
     String by = action.by().orElseGet(() -> referrer(type));
     String agency =

@@ -38,6 +38,7 @@ public final class ReviewCopy {
       copy.put(PREFIX, unusedPrefix(policy, name));
       copy.remove("register");
       copy.remove("holds meeting actions");
+      copy.remove("scrutiny diary");
     }
     List<Map<String, Object>> carried = rules.undefined();
     return add(

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.form.Field;
@@ -15,11 +16,22 @@ import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.Step;
 
 /**
  * Reports a matter whose prefix is taken, or whose keys name the wrong kind of question or step.
  */
 final class MatterCheck implements SemanticChecks.Check {
+
+  private static final Set<FieldKind> WORKSHEET_KINDS =
+      Set.of(
+          FieldKind.YES_NO,
+          FieldKind.CHOICE,
+          FieldKind.NUMBER,
+          FieldKind.TEXT,
+          FieldKind.NARRATIVE);
+
   @Override
   public Stream<SemanticChecks.Violation> of(Framework framework) {
     List<SemanticChecks.Violation> found = new ArrayList<>();
@@ -62,6 +74,7 @@ final class MatterCheck implements SemanticChecks.Check {
               id ->
                   found.add(
                       clash(type, "next agenda", id, "a decision that is not made by a group")));
+      found.addAll(scrutiny(type));
       type.referral()
           .facts()
           .forEach(
@@ -85,6 +98,55 @@ final class MatterCheck implements SemanticChecks.Check {
                           List.of("opens: " + id, "a review without “matter: yes”"))));
     }
     return found.stream();
+  }
+
+  /** The service opens such a matter and completes its report task, so neither can ask anything. */
+  private static List<SemanticChecks.Violation> scrutiny(ReviewType type) {
+    List<SemanticChecks.Violation> found = new ArrayList<>();
+    ScrutinyRules rules = ScrutinyRules.of(type);
+    ScrutinyRules.reportStep(type)
+        .filter(
+            step ->
+                !(step instanceof Step.Obligation duty
+                    && duty.owner() instanceof Owner.HolderOf
+                    && duty.asks().isEmpty()
+                    && duty.answers().isEmpty()
+                    && duty.guard().prerequisites().findAny().isEmpty()
+                    && type.referral().by().contains(duty.owner())))
+        .ifPresent(
+            step ->
+                found.add(
+                    clash(
+                        type,
+                        "scrutiny audit",
+                        step.id(),
+                        "anything but a first task, without questions, for a role that can open this type")));
+    rules.asks().stream()
+        .filter(
+            ask ->
+                !WORKSHEET_KINDS.contains(ask.field().kind())
+                    || ask.onlyWhen().isPresent()
+                    || !ask.mustBe().isEmpty())
+        .forEach(
+            ask ->
+                found.add(
+                    clash(
+                        type,
+                        "scrutiny audit",
+                        ask.field().id(),
+                        "a worksheet, whose questions take yes or no, a choice, a number or text, without conditions")));
+    if (rules.applies()
+        && type.referral().asks().stream()
+            .anyMatch(
+                ask -> ask.rule().isPresent() && !ask.field().id().equals(MatterType.TITLE))) {
+      found.add(
+          clash(
+              type,
+              "referral",
+              "asks",
+              "a scrutineer’s audit or diary, which is opened without a form"));
+    }
+    return found;
   }
 
   private static Optional<Field> question(ReviewType type, String id) {

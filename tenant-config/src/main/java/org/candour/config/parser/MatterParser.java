@@ -15,13 +15,25 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 
 /** Parses the keys that make a review type a matter. */
 record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
   private static final String PREFIX = "reference prefix";
   private static final String ACTIONS = "holds meeting actions";
+  private static final String AUDIT = "scrutiny audit";
+  private static final String DIARY = "scrutiny diary";
   private static final List<String> KEYS =
-      List.of(PREFIX, "register", "columns", "score", "next agenda", ACTIONS, "period report");
+      List.of(
+          PREFIX,
+          "register",
+          "columns",
+          "score",
+          "next agenda",
+          ACTIONS,
+          "period report",
+          AUDIT,
+          DIARY);
 
   Optional<MatterType> matter(YamlSection section) {
     boolean matter = section.flag("matter", false);
@@ -48,7 +60,8 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             section.texts("score").stream().map(YamlNode.Text::text).toList(),
             section.texts("next agenda").stream().map(steps::checkDecision).toList(),
             section.flag(ACTIONS, false),
-            section.subsection("period report", new PeriodReportParser(context)::report));
+            section.subsection("period report", new PeriodReportParser(context)::report),
+            scrutiny(section));
     if (!matter) {
       KEYS.stream()
           .filter(section::peek)
@@ -61,6 +74,19 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
           FrameworkError.Kind.NOT_TOGETHER, "matter: yes", "a type that has no “" + PREFIX + "”");
     }
     return matter ? Optional.of(type) : Optional.empty();
+  }
+
+  private ScrutinyRules scrutiny(YamlSection section) {
+    boolean diary = section.flag(DIARY, false);
+    return section
+        .subsection(
+            AUDIT,
+            audit ->
+                new ScrutinyRules(
+                    audit.required("submitted at").flatMap(audit::text).map(steps::check),
+                    new QuestionListParser(context).asks(audit, Set.of()),
+                    diary))
+        .orElse(new ScrutinyRules(Optional.empty(), List.of(), diary));
   }
 
   /** Puts the built-in questions first, unless the framework words them itself. */

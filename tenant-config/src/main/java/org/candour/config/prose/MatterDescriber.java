@@ -4,6 +4,7 @@ import java.util.List;
 import org.candour.domain.form.Field;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 
 /** Describes what makes a review type a matter. */
@@ -45,6 +46,27 @@ record MatterDescriber(ReviewType type, MatterType matter) {
                         + " goes on the next agenda of "
                         + step.owner().said()
                         + " as soon as it is needed."));
+    ScrutinyRules.reportStep(type)
+        .ifPresent(
+            step ->
+                say(
+                    clauses,
+                    "scrutiny audit",
+                    Sentence.capitalise(step.owner().said())
+                        + " audits a random sample of decided cases. The worksheet for each case asks "
+                        + Sentence.and(
+                            ScrutinyRules.worksheet(type).stream()
+                                .map(ask -> FrameworkDisplayNames.quoted(ask.field().label()))
+                                .toList())
+                        + ". Submitting the report completes "
+                        + FrameworkDisplayNames.quoted(step.name())
+                        + "."));
+    if (matter.scrutiny().diary()) {
+      say(
+          clauses,
+          "scrutiny diary",
+          "It holds each scrutineer’s private diary of meetings observed and one-to-ones.");
+    }
     if (matter.holdsMeetingActions()) {
       say(
           clauses,

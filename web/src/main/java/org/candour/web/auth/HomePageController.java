@@ -17,6 +17,7 @@ import org.candour.application.admin.OperatorAccessService;
 import org.candour.application.command.TenantUser;
 import org.candour.application.comparison.ScrutinyStatisticsService;
 import org.candour.application.request.ListRows.Membership;
+import org.candour.application.request.PrimaryRole;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.admin.OperatorController;
@@ -26,6 +27,7 @@ import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.savedforms.SavedForms;
+import org.candour.web.scrutiny.WorkspaceUrls;
 
 /**
  * Handles the home page. Redirects a user with one partnership to its home page and shows other
@@ -55,6 +57,9 @@ public class HomePageController {
     if (all.isEmpty() && operates) {
       return PageResponses.redirectTo(OperatorController.ADDRESS);
     }
+    if (all.size() > 1 && !operates && all.stream().allMatch(in -> isScrutineerOnly(in, person))) {
+      return PageResponses.redirectTo(WorkspaceUrls.HOME);
+    }
     return all.size() == 1 && !operates
         ? PageResponses.redirectTo(landingUrl(all.get(0), person))
         : pages.show(
@@ -73,6 +78,14 @@ public class HomePageController {
    * @param operator whether the user is an operator, who opens and closes partnerships
    */
   public record Choices(List<Link> partnerships, boolean scrutineer, boolean operator) {}
+
+  private boolean isScrutineerOnly(Membership in, PersonId person) {
+    return casework
+        .partnerships()
+        .resolveCaller(new TenantUser(new PartnershipId(in.partnership()), person))
+        .filter(caller -> caller.role() == PrimaryRole.SCRUTINEER)
+        .isPresent();
+  }
 
   /** An agency contact with one request goes straight to it. */
   private String landingUrl(Membership in, PersonId person) {

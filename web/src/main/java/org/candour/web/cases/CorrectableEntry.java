@@ -14,6 +14,7 @@ import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.journal.ScrutinyEvent;
 import org.candour.engine.text.CorrectedEntry;
 import org.candour.web.common.Urls;
@@ -58,6 +59,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
     boolean own = entry.metadata().by().person().equals(caller.who().person());
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !(entry.what() instanceof FamilyEvent)
+        && !(entry.what() instanceof ScrutinyAuditEvent)
         && !(entry.what() instanceof ContactEvent.ContactDetailsRecorded)
         && !(entry.what() instanceof ContactEvent.FamilyContactNamed)
         && !corrected().withdrawn()

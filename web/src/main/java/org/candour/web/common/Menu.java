@@ -1,6 +1,7 @@
 package org.candour.web.common;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.candour.application.request.Caller;
 
 /**
@@ -11,7 +12,17 @@ import org.candour.application.request.Caller;
  * @param current the section of the page being shown
  */
 record Menu(String base, MenuSection current) {
+  /** Someone who audits decisions under another role, such as a chair, also gets those pages. */
   List<Link> links(Caller caller) {
+    return caller.scrutinises() && !caller.scrutineer()
+        ? Stream.concat(
+                linksForRole(caller).stream(),
+                Stream.of(new Link("Scrutiny", "/scrutiny/home", current == MenuSection.SCRUTINY)))
+            .toList()
+        : linksForRole(caller);
+  }
+
+  private List<Link> linksForRole(Caller caller) {
     Link home = link("Home", MenuSection.WORK);
     Link overview = link("Overview", MenuSection.OVERVIEW);
     Link cases = link("Cases", MenuSection.CASES);

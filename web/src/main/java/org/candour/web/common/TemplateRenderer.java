@@ -76,6 +76,7 @@ public class TemplateRenderer {
             ROOT + "worklist/parts.vm",
             ROOT + "meetings/parts.vm",
             ROOT + "matters/parts.vm",
+            ROOT + "scrutiny/parts.vm",
             ROOT + "admin/fields.vm",
             ROOT + "people/fields.vm",
             ROOT + "organisations/fields.vm",

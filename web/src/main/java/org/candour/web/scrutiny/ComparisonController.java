@@ -12,47 +12,127 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
+import java.util.List;
+import org.candour.application.Casework;
 import org.candour.application.comparison.ScrutinyStatisticsService;
+import org.candour.application.outcomes.Comparison;
+import org.candour.application.outcomes.Years;
+import org.candour.application.scrutinyaudit.Workspace;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.Link;
-import org.candour.web.common.Page;
+import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
+import org.jspecify.annotations.Nullable;
 
-/** Compares partnerships side by side. */
+/** The pages that cover all of a scrutineer's partnerships. Anyone else gets 404. */
 @Path("scrutiny")
 @Controller
 @RequestScoped
 public class ComparisonController {
-  private static final String TITLE = "Scrutiny across partnerships";
 
+  @Inject Casework casework;
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject PageResponses pages;
   @Inject PageClock clock;
 
-  /**
-   * Shows the comparison. Responds with 404 unless a partnership has appointed the user as a
-   * scrutineer.
-   */
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public Response compare(
+      @QueryParam("received") @DefaultValue("") String received,
+      @QueryParam("years") @DefaultValue("") String years,
+      @QueryParam("type") @DefaultValue("") String type,
+      @Context SecurityContext security) {
+    PersonId person = PageCallerResolver.person(security);
+    Years period = Years.parse(received, years, today()).orElse(Years.standard(today()));
+    return pages.show(
+        "scrutiny/comparison.vm",
+        WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare partnerships"),
+        ComparisonPage.of(
+            casework
+                .comparisons()
+                .compare(person, period, type)
+                .orElseThrow(NotFoundException::new),
+            scrutiny.scrutineer(person)));
+  }
+
+  /** Compares the warning signs in live cases. */
+  @GET
+  @Path("concerns")
+  @RateLimited(RateLimit.COMPARISON)
+  public Response concerns(
       @QueryParam("received") @DefaultValue("") String received,
       @Context SecurityContext security) {
     PersonId person = PageCallerResolver.person(security);
     if (!scrutiny.scrutineer(person)) {
       throw new NotFoundException();
     }
-    LocalDate today = LondonTime.dayOf(clock.instant());
-    ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today);
+    ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today());
     return pages.show(
         "scrutiny/compare.vm",
-        Page.plain(TITLE).withBreadcrumbs(Link.to("Your partnerships", "/")),
+        WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare stages and concerns"),
         PartnershipComparisonPage.of(
-            scrutiny.compare(person, period.period()), period, period.links("/scrutiny", today)));
+            scrutiny.compareExactly(person, period.period()),
+            period,
+            period.links("/scrutiny/concerns", today())));
+  }
+
+  @GET
+  @Path("home")
+  public Response home(@Context SecurityContext security) {
+    List<Workspace> workspaces = workspaces(security);
+    Comparison comparison =
+        casework
+            .comparisons()
+            .compare(PageCallerResolver.person(security), Years.standard(today()), "")
+            .orElseThrow(NotFoundException::new);
+    ScrutinyHomePage page =
+        ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison, false), today());
+    return pages.show(
+        "scrutiny/home.vm", WorkspaceUrls.page(WorkspaceUrls.HOME, page.heading()), page);
+  }
+
+  @GET
+  @Path("audits")
+  public Response audits(@Context SecurityContext security) {
+    return pages.show(
+        "scrutiny/audits.vm",
+        WorkspaceUrls.page(WorkspaceUrls.AUDITS, "Audits"),
+        AuditListPage.of(workspaces(security), List.of(), today(), List.of()));
+  }
+
+  @GET
+  @Path("recommendations")
+  public Response recommendations(@Context SecurityContext security) {
+    return pages.show(
+        "scrutiny/recommendations.vm",
+        WorkspaceUrls.page(WorkspaceUrls.RECOMMENDATIONS, "Recommendations"),
+        AuditListPage.of(workspaces(security), List.of(), today(), List.of()));
+  }
+
+  @GET
+  @Path("diary")
+  public Response diary(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    return pages.show(
+        "scrutiny/diary.vm",
+        WorkspaceUrls.page(WorkspaceUrls.DIARY, "Diary").withBanner(FlashMessage.textFor(done)),
+        DiaryPage.of(workspaces(security), today()));
+  }
+
+  private List<Workspace> workspaces(SecurityContext security) {
+    List<Workspace> workspaces =
+        casework.scrutinyAudits().workspaces(PageCallerResolver.person(security));
+    if (workspaces.isEmpty()) {
+      throw new NotFoundException();
+    }
+    return workspaces;
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(clock.instant());
   }
 }

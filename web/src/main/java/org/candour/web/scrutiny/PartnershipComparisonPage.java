@@ -24,18 +24,9 @@ public record PartnershipComparisonPage(
     String period, List<Link> periods, List<String> concerns, List<Kind> kinds) {
   public record Kind(String id, String name, List<Row> rows) {}
 
-  /**
-   * One partnership.
-   *
-   * @param suppressed whether its figures are suppressed because it has too few reviews
-   */
+  /** One partnership. */
   public record Row(
-      String name,
-      String href,
-      String reviews,
-      boolean suppressed,
-      List<String> stages,
-      List<String> concerns) {}
+      String name, String href, String reviews, List<String> stages, List<String> concerns) {}
 
   static PartnershipComparisonPage of(
       List<ReviewComparison> all, ReportingPeriodChoice period, List<Link> periods) {
@@ -66,31 +57,23 @@ public record PartnershipComparisonPage(
         row.name(),
         period.code().isEmpty() ? address : address + "?received=" + period.code(),
         format(row.reviews()),
-        row.reviews().suppressed(),
         Arrays.stream(Stage.values()).map(s -> days(row, s)).toList(),
         Arrays.stream(ScrutinyConcern.values()).map(c -> concernCount(row, c)).toList());
   }
 
   private static String days(ReviewComparison row, Stage stage) {
     return Optional.ofNullable(row.stages().get(stage))
-        .map(
-            d ->
-                d.median().suppressed()
-                    ? "Not shown: reached by fewer than " + SuppressibleFigure.FEW
-                    : format(d.median()) + " (80% within " + format(d.fourInFive()) + ")")
+        .map(d -> format(d.median()) + " (80% within " + format(d.fourInFive()) + ")")
         .orElse("None yet");
   }
 
   private static String concernCount(ReviewComparison row, ScrutinyConcern concern) {
     return Optional.ofNullable(row.concerns().get(concern))
-        .filter(figure -> !figure.suppressed())
         .map(PartnershipComparisonPage::format)
-        .orElse("Not shown");
+        .orElse("0");
   }
 
   private static String format(SuppressibleFigure figure) {
-    return figure.value().isPresent()
-        ? Long.toString(figure.value().getAsLong())
-        : "fewer than " + SuppressibleFigure.FEW;
+    return Long.toString(figure.value().orElseThrow());
   }
 }

@@ -39,6 +39,8 @@ final class ScrutinyUrls {
   static List<Link> tabs(Caller caller, String activeTab) {
     return List.of(
         new Link("Reviews", reviews(caller), activeTab.equals(reviews(caller))),
+        new Link(
+            "Audits", WorkspaceUrls.audits(caller), activeTab.equals(WorkspaceUrls.audits(caller))),
         new Link("Audit samples", samples(caller), activeTab.equals(samples(caller))),
         Link.to("Refused requests", Urls.of("p", caller.who().partnership().value(), "refusals")));
   }

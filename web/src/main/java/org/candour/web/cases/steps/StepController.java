@@ -26,6 +26,7 @@ import org.candour.application.publication.PublicationView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
@@ -87,6 +88,12 @@ public class StepController {
       @QueryParam("manual") boolean manual,
       @Context SecurityContext security) {
     CaseView view = open(security);
+    if (view.assessment()
+        .matter()
+        .flatMap(matter -> ScrutinyRules.of(matter.type()).report())
+        .equals(Optional.of(step))) {
+      return PageResponses.redirectTo(Urls.of("p", partnership, "scrutiny", "audits", reference));
+    }
     if (act.equals(DO) && !manual && isPublishedByRelease(view)) {
       return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/publication");
     }

@@ -41,6 +41,7 @@ public class StaticFileServlet extends HttpServlet {
           "layout",
           "case",
           "home",
+          "scrutiny",
           "returns",
           "imports",
           "history",

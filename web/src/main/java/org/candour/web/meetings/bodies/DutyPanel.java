@@ -11,6 +11,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ScrutinyRules;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.common.ReasonView;
@@ -21,6 +22,7 @@ import org.candour.web.common.Urls;
  *
  * @param notCounted the withdrawn entries that still hold a note, for users who may erase it
  * @param href the URL for recording it as done; empty if the user may not
+ * @param metByWork whether the user meets it on the scrutiny pages, and is not offered a tick
  * @param register the URL of the register in which the work is done; empty if there is none
  */
 public record DutyPanel(
@@ -35,6 +37,7 @@ public record DutyPanel(
     List<Line> done,
     List<Line> notCounted,
     String href,
+    boolean metByWork,
     String register) {
   /**
    * One completion of the duty.
@@ -63,9 +66,30 @@ public record DutyPanel(
             view,
             caller),
         view.mine().contains(duty.id()) ? here : "",
-        duty.opens()
-            .map(type -> Urls.of("p", caller.who().partnership().value(), "business", type))
+        caller.scrutinises() && scrutinyUrl(duty, caller).isPresent(),
+        scrutinyUrl(duty, caller)
+            .or(
+                () ->
+                    duty.opens()
+                        .map(
+                            type ->
+                                Urls.of("p", caller.who().partnership().value(), "business", type)))
             .orElse(""));
+  }
+
+  /** Returns the scrutiny page on which a duty is met, if it is an audit or a diary entry. */
+  private static Optional<String> scrutinyUrl(RecurringDuty duty, Caller caller) {
+    return duty.opens()
+        .flatMap(caller.framework()::pathway)
+        .map(ScrutinyRules::of)
+        .filter(rules -> rules.report().isPresent() || (rules.diary() && caller.scrutinises()))
+        .map(
+            rules ->
+                Urls.of(
+                    "p",
+                    caller.who().partnership().value(),
+                    "scrutiny",
+                    rules.diary() ? "diary" : "audits"));
   }
 
   private static List<Line> lines(

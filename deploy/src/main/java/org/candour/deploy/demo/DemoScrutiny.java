@@ -1,0 +1,89 @@
+package org.candour.deploy.demo;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import java.util.function.Function;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.scrutiny.ScrutinyAuditCommandParser;
+import org.candour.application.Casework;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.ScrutinyAuditCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.scrutinyaudit.AuditView;
+import org.candour.application.scrutinyaudit.ScrutinyAuditService;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+
+/** Gives the demo's scrutineer an audit in progress, a submitted one and a diary. */
+record DemoScrutiny(Casework casework) {
+
+  /** Throws if a line is refused. */
+  void seed() {
+    for (JsonNode script : DemoDataFiles.read("scrutiny")) {
+      TenantUser user =
+          new TenantUser(
+              new PartnershipId(script.path("partnership").asText()),
+              new PersonId(script.path("by").asText()));
+      Framework framework = casework.partnerships().caller(user).orElseThrow().framework();
+      DemoScriptDates dates =
+          new DemoScriptDates(
+              LondonTime.dayOf(casework.now()), BankHolidays.of(framework.bankHolidays()));
+      for (JsonNode line : script.path("lines")) {
+        run(user, framework, (ObjectNode) dates.resolve(line, Map.of()));
+      }
+    }
+  }
+
+  private void run(TenantUser user, Framework framework, ObjectNode line) {
+    ScrutinyAuditService audits = casework.scrutinyAudits();
+    CommandOptions now = CommandOptions.now();
+    if (line.has("begin")) {
+      DemoScriptRunner.requireSuccess(
+          audits.begin(
+              user, new ScrutinyAuditCommand.BeginScrutinyAudit(line.path("begin").asText()), now));
+      return;
+    }
+    if (line.has("activity")) {
+      DemoScriptRunner.requireSuccess(
+          audits.diary(user, parse(line, ScrutinyAuditCommandParser::readDiary), now));
+      return;
+    }
+    AuditView audit = audits.workspace(user).orElseThrow().audits().get(0);
+    if (line.has("answer")) {
+      TenantUser unit =
+          new TenantUser(user.partnership(), new PersonId(line.remove("answer").asText()));
+      DemoScriptRunner.requireSuccess(
+          casework
+              .cases()
+              .execute(
+                  unit,
+                  audit.reference(),
+                  parse(line, json -> CaseCommandParser.read(json, framework)),
+                  now));
+      return;
+    }
+    audit
+        .work()
+        .map(AuditView.Work::revision)
+        .filter(revision -> revision > 0)
+        .ifPresent(revision -> line.put("revision", revision));
+    DemoScriptRunner.requireSuccess(
+        audits.execute(
+            user,
+            audit.reference(),
+            parse(line, json -> ScrutinyAuditCommandParser.read(json, audit.type())),
+            now));
+  }
+
+  private static <T> T parse(ObjectNode line, Function<JsonRequest, T> parser) {
+    JsonRequest json = JsonRequest.of(line);
+    T command = parser.apply(json);
+    json.validate();
+    return command;
+  }
+}

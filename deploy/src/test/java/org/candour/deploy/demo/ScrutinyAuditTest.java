@@ -1,0 +1,597 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.DemoScriptRunner.requireSuccess;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ProgressCommand;
+import org.candour.application.command.ScrutinyAuditCommand;
+import org.candour.application.command.ScrutinyAuditCommand.BeginScrutinyAudit;
+import org.candour.application.command.ScrutinyAuditCommand.LeaveOutCase;
+import org.candour.application.command.ScrutinyAuditCommand.RecordOwnDecision;
+import org.candour.application.command.ScrutinyAuditCommand.RemoveDiaryEntry;
+import org.candour.application.command.ScrutinyAuditCommand.SaveDiaryEntry;
+import org.candour.application.command.ScrutinyAuditCommand.SaveScrutinyReport;
+import org.candour.application.command.ScrutinyAuditCommand.SaveWorksheet;
+import org.candour.application.command.ScrutinyAuditCommand.SubmitScrutinyReport;
+import org.candour.application.command.ScrutinyAuditCommand.TakeScrutinySample;
+import org.candour.application.command.TenantUser;
+import org.candour.application.disclosure.Count;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.files.FileView;
+import org.candour.application.outcomes.PartnershipFigures;
+import org.candour.application.outcomes.Years;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.publication.PublicPageService;
+import org.candour.application.publication.PublicationService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.scrutinyaudit.AuditView;
+import org.candour.application.scrutinyaudit.AuditView.CaseState;
+import org.candour.application.scrutinyaudit.ScrutinyAuditService;
+import org.candour.application.scrutinyaudit.Section;
+import org.candour.application.scrutinyaudit.Worksheet;
+import org.candour.application.scrutinyaudit.Workspace;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AppointmentEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent.DiaryKind;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.PlanRequirements;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.scrutiny.AuditedDecision;
+import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** Uses the demo's cases. The tests on one partnership follow its audits in order. */
+@Tag("database")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@DisplayName("A scrutineer's audit")
+class ScrutinyAuditTest {
+
+  private static final Instant START = Instant.parse("2026-06-10T09:00:00Z");
+  private static final LocalDate TODAY = LondonTime.dayOf(START);
+  private static final AtomicLong MILLIS = new AtomicLong();
+  private static final InstantSource CLOCK = () -> START.plusMillis(MILLIS.getAndIncrement());
+  private static final SamplingFrame RECENT =
+      new SamplingFrame(TODAY.minusYears(3), TODAY, Optional.empty());
+  private static final TenantUser IMRAN = user("mk-together", "imran-qureshi");
+  private static final TenantUser GRACE = user("mk-together", "grace-adeyemi");
+  private static final TenantUser IMRAN_IN_KENT = user("kent", "imran-qureshi");
+  private static final TenantUser DIANE = user("kent", "diane-whitlock");
+
+  private static InstallationFixture installation;
+  private static Casework casework;
+  private static AttachmentService attachments;
+  private static ScrutinyAuditService audits;
+
+  @BeforeAll
+  static void seed() throws Exception {
+    installation = InstallationFixture.start();
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    FileStorageConfig storage =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    casework = new Casework(installation.store(), cache, CLOCK, storage);
+    attachments = new AttachmentService(installation.store(), cache, CLOCK, storage);
+    DemoDocuments documents =
+        new DemoDocumentGenerator(
+            attachments,
+            new PackService(installation.store(), cache, CLOCK, storage, new PackWorkTrigger()),
+            new PublicationService(installation.store(), cache, CLOCK, storage),
+            new PublicPageService(installation.store(), cache, CLOCK, storage));
+    new DemoSeeder(
+            null,
+            new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, CLOCK),
+            casework,
+            documents,
+            CLOCK)
+        .open();
+    new DemoScrutiny(casework).seed();
+    audits = casework.scrutinyAudits();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  private static TenantUser user(String partnership, String person) {
+    return new TenantUser(new PartnershipId(partnership), new PersonId(person));
+  }
+
+  private static String begin(TenantUser user, String type) {
+    return requireSuccess(audits.begin(user, new BeginScrutinyAudit(type), CommandOptions.now()))
+        .reference();
+  }
+
+  private static Outcome<AuditView> attempt(
+      TenantUser user, String audit, ScrutinyAuditCommand command) {
+    return audits.execute(user, audit, command, CommandOptions.now());
+  }
+
+  private static AuditView.Work work(TenantUser user, String audit, ScrutinyAuditCommand command) {
+    return requireSuccess(attempt(user, audit, command)).work().orElseThrow();
+  }
+
+  private static String refusal(Outcome<?> outcome) {
+    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+    return ((Outcome.Refused<?>) outcome).reasons().get(0).says();
+  }
+
+  private static void complete(TenantUser user, String audit, int position) {
+    Map<String, Value> answers = new HashMap<>();
+    for (PathwayQuestion question :
+        audits.worksheet(user, audit, position).orElseThrow().questions()) {
+      answers.put(
+          question.field().id(),
+          switch (question.field().kind()) {
+            case YES_NO -> new Value.YesNo(true);
+            case CHOICE -> new Value.Choice("agree");
+            default -> new Value.Text("Zanzibar");
+          });
+    }
+    work(user, audit, new SaveWorksheet(position, answers));
+  }
+
+  private static boolean isDue(TenantUser user, String duty) {
+    return casework.duties().all(user).stream()
+        .flatMap(view -> view.obligations(duty).stream())
+        .anyMatch(
+            obligation ->
+                obligation.expected().open()
+                    && obligation.expected().by().isBefore(TODAY.plusMonths(7))
+                    && (!duty.equals("scrutineer-one-to-ones")
+                        || obligation.expected().by().getMonthValue() == 6));
+  }
+
+  private static Stream<String> history(TenantUser user, String reference) {
+    return casework.cases().view(user, reference).orElseThrow().history().stream()
+        .map(entry -> entry.what().toString());
+  }
+
+  private static List<String> references(AuditView.Work work) {
+    return work.cases().stream().flatMap(sampled -> sampled.reference().stream()).toList();
+  }
+
+  private static PartnershipFigures figures(TenantUser user) {
+    return casework
+        .comparisons()
+        .compare(user, Years.standard(TODAY), "rapid review")
+        .orElseThrow()
+        .partnerships()
+        .get(0);
+  }
+
+  @Test
+  @Order(1)
+  void while_blind_the_case_is_closed_and_only_the_papers_are_shown() throws IOException {
+    String audit = begin(IMRAN, "thematic-scrutiny");
+    long decided = figures(IMRAN).decided().value().orElseThrow();
+    AuditView.Work work = work(IMRAN, audit, new TakeScrutinySample(RECENT, 50, "1", true));
+
+    assertThat(work.cases())
+        .hasSizeGreaterThan(2)
+        .allMatch(sampled -> sampled.state() == CaseState.BLIND);
+    int files = 0;
+    for (AuditView.Case sampled : work.cases()) {
+      String reference = sampled.reference().orElseThrow();
+      Worksheet sheet = audits.worksheet(IMRAN, audit, sampled.position()).orElseThrow();
+      CaseView whole = casework.cases().view(GRACE, reference).orElseThrow();
+      StepStatus decision =
+          AuditedDecision.of(whole.assessment().reviews().get(0)).orElseThrow().status();
+      List<String> reasons =
+          whole.history().stream()
+              .filter(entry -> entry.what() instanceof DecisionEvent)
+              .flatMap(entry -> entry.what().answers().values().stream())
+              .map(Value::words)
+              .filter(text -> text.length() > 30)
+              .toList();
+
+      assertThat(sheet.findings()).isEmpty();
+      assertThat(sheet.papers().toString())
+          .contains("Referral from")
+          .doesNotContain("text=" + decision.outcomeLabel().orElseThrow())
+          .doesNotContain(reasons);
+      assertThat(casework.cases().view(IMRAN, reference)).isEmpty();
+      assertThat(casework.lists().find(IMRAN, reference, 1).rows()).isEmpty();
+      assertThat(casework.actions().ofCase(IMRAN, reference)).isEmpty();
+      for (FileView file :
+          attachments.list(GRACE, new AttachmentTarget.InCase(reference)).orElseThrow().files()) {
+        boolean paper = sheet.files().stream().anyMatch(shown -> shown.id().equals(file.id()));
+        assertThat(attachments.open(IMRAN, new AttachmentTarget.InCase(reference), file.id()))
+            .isEmpty();
+        assertThat(
+                audits.file(IMRAN, audit, sampled.position(), file.id(), attachments).isPresent())
+            .isEqualTo(paper);
+        assertThat(paper && file.place() > decision.place().orElseThrow()).isFalse();
+        files += paper ? 1 : 0;
+      }
+    }
+    assertThat(files).isPositive();
+    assertThat(figures(IMRAN).leavesOut()).isTrue();
+    assertThat(figures(IMRAN).decided()).isEqualTo(Count.exact(decided - work.cases().size()));
+    assertThat(
+            audits
+                .view(IMRAN, begin(IMRAN, "decision-audit"))
+                .orElseThrow()
+                .work()
+                .orElseThrow()
+                .assembledFindings())
+        .as("what another audit found in the same cases")
+        .isEmpty();
+    assertThat(refusal(attempt(IMRAN, audit, new SaveWorksheet(1, Map.of()))))
+        .contains("your own decision first");
+  }
+
+  @Test
+  @Order(2)
+  void the_outcome_follows_the_scrutineers_own_decision_which_cannot_be_changed() {
+    String audit = begin(IMRAN, "thematic-scrutiny");
+    String option = audits.worksheet(IMRAN, audit, 1).orElseThrow().options().get(0).id();
+    assertThat(
+            refusal(attempt(IMRAN, audit, new RecordOwnDecision(1, Optional.of("unknown"), "So."))))
+        .startsWith("Select");
+    assertThat(refusal(attempt(IMRAN, audit, new RecordOwnDecision(1, Optional.of(option), " "))))
+        .contains("reasons");
+
+    AuditView.Work work =
+        work(IMRAN, audit, new RecordOwnDecision(1, Optional.of(option), "The criteria are met."));
+
+    assertThat(audits.worksheet(IMRAN, audit, 1).orElseThrow().findings())
+        .extracting(Section::heading)
+        .contains("Your decision while blind", "Decision and reasons", "Quorum", "Timing");
+    assertThat(casework.cases().view(IMRAN, references(work).get(0))).isPresent();
+    assertThat(
+            refusal(attempt(IMRAN, audit, new RecordOwnDecision(1, Optional.of(option), "Again."))))
+        .contains("already see");
+    assertThat(refusal(attempt(IMRAN, audit, new TakeScrutinySample(RECENT, 2, "2", false))))
+        .contains("chosen once");
+  }
+
+  @Test
+  @Order(3)
+  void a_conflict_leaves_a_case_out_and_the_submitted_report_says_so() {
+    String audit = begin(IMRAN, "thematic-scrutiny");
+    int size = audits.view(IMRAN, audit).orElseThrow().work().orElseThrow().cases().size();
+    AuditView.Work work =
+        work(IMRAN, audit, new LeaveOutCase(size, "I once supervised the social worker."));
+    assertThat(work.cases().get(size - 1))
+        .isEqualTo(new AuditView.Case(size, Optional.empty(), CaseState.LEFT_OUT));
+    assertThat(audits.worksheet(IMRAN, audit, size)).isEmpty();
+
+    complete(IMRAN, audit, 1);
+    for (int position = 2; position < size; position++) {
+      work(IMRAN, audit, new RecordOwnDecision(position, Optional.empty(), ""));
+      complete(IMRAN, audit, position);
+    }
+    long revision =
+        work(IMRAN, audit, new SaveScrutinyReport("", "Themes recur.", List.of(), 0)).revision();
+    assertThat(isDue(GRACE, "scrutiny-exercise")).isTrue();
+    work(IMRAN, audit, new SubmitScrutinyReport(revision));
+
+    assertThat(isDue(GRACE, "scrutiny-exercise")).isFalse();
+    assertThat(audits.report(GRACE, audit).orElseThrow().sections().toString())
+        .contains("1 left out", "Same decision reached blind", "Themes recur.", "Zanzibar")
+        .doesNotContain(references(work));
+  }
+
+  @Test
+  @Order(4)
+  void no_one_else_reads_the_draft_and_only_submitting_meets_the_duty() {
+    String audit = begin(IMRAN, "decision-audit");
+    AuditView.Work work = work(IMRAN, audit, new SaveScrutinyReport("", "Quixotic.", List.of(), 0));
+
+    assertThat(audits.view(IMRAN, audit).orElseThrow().status())
+        .isEqualTo(work.completed() + " of " + work.total() + " cases audited");
+    assertThat(work.completed()).isBetween(1L, work.total() - 1);
+    assertThat(refusal(attempt(IMRAN, audit, new SubmitScrutinyReport(work.revision()))))
+        .startsWith("You have completed");
+    assertThat(refusal(attempt(IMRAN, audit, new SaveScrutinyReport("", "Stale.", List.of(), 0))))
+        .contains("another window");
+    assertThat(
+            refusal(
+                attempt(
+                    IMRAN,
+                    audit,
+                    new SaveScrutinyReport("", "As in KE-2026-0001.", List.of(), work.revision()))))
+        .contains("this partnership");
+    assertThat(
+            refusal(
+                attempt(
+                    GRACE, audit, new SaveScrutinyReport("", "Mine.", List.of(), work.revision()))))
+        .startsWith("Only");
+    assertThat(
+            refusal(
+                casework
+                    .cases()
+                    .execute(
+                        IMRAN,
+                        audit,
+                        new ProgressCommand.DoStep(
+                            "review-1",
+                            "audit-submitted",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Map.of()),
+                        CommandOptions.now())))
+        .contains("submits their report");
+    assertThat(isDue(GRACE, "rapid-review-audit")).isTrue();
+
+    assertThat(audits.report(GRACE, audit)).isEmpty();
+    assertThat(audits.worksheet(GRACE, audit, 1)).isEmpty();
+    assertThat(history(GRACE, audit)).noneMatch(entry -> entry.contains("Quixotic"));
+    assertThat(history(GRACE, references(work).get(0)))
+        .noneMatch(entry -> entry.contains("WorksheetSaved"));
+    assertThat(casework.lists().find(GRACE, "routinely", 1).rows()).isEmpty();
+  }
+
+  @Test
+  @Order(5)
+  void submitting_needs_conclusions_and_lists_the_report_for_the_board() {
+    String audit = begin(IMRAN, "decision-audit");
+    AuditView.Work work = audits.view(IMRAN, audit).orElseThrow().work().orElseThrow();
+    work.cases().stream()
+        .filter(sampled -> sampled.state() == CaseState.NOT_STARTED)
+        .forEach(sampled -> complete(IMRAN, audit, sampled.position()));
+    long empty =
+        work(IMRAN, audit, new SaveScrutinyReport("", " ", List.of(), work.revision())).revision();
+    assertThat(refusal(attempt(IMRAN, audit, new SubmitScrutinyReport(empty))))
+        .contains("conclusions");
+
+    long revision =
+        work(
+                IMRAN,
+                audit,
+                new SaveScrutinyReport("", "Sound.", List.of("Ask housing.", " "), empty))
+            .revision();
+    work(IMRAN, audit, new SubmitScrutinyReport(revision));
+
+    CaseView matter = casework.cases().view(GRACE, audit).orElseThrow();
+    Step answer =
+        matter.assessment().matter().orElseThrow().type().step("audit-answered").orElseThrow();
+    assertThat(isDue(GRACE, "rapid-review-audit")).isFalse();
+    assertThat(matter.meetings()).extracting(CaseView.MeetingLink::body).containsExactly("mktsp");
+    assertThat(List.of("answered", "noted"))
+        .allSatisfy(
+            option ->
+                assertThat(PlanRequirements.of(answer, option, matter.assessment().plan()))
+                    .isNotEmpty());
+    assertThat(history(GRACE, references(work).get(0)))
+        .anyMatch(entry -> entry.contains("WorksheetFiled"));
+    assertThat(
+            refusal(
+                casework
+                    .cases()
+                    .execute(
+                        GRACE,
+                        audit,
+                        new CorrectionCommand.Correct(
+                            matter.assessment().plan().recommendations().get(0).place(),
+                            ActionPlanEvent.Recommended.TEXT,
+                            new Value.Text("Nothing.")),
+                        CommandOptions.now())))
+        .contains("cannot be corrected");
+    assertThat(
+            refusal(
+                attempt(IMRAN, audit, new SaveScrutinyReport("", "Later.", List.of(), revision))))
+        .contains("has been submitted");
+  }
+
+  @Test
+  @Order(6)
+  void a_one_to_one_in_the_private_diary_meets_its_duty_once_it_has_happened() {
+    Workspace before = audits.workspace(IMRAN).orElseThrow();
+    Workspace.DiaryEntry plan = before.diary().get(0);
+    assertThat(plan.planned()).isTrue();
+    assertThat(isDue(GRACE, "scrutineer-one-to-ones")).isTrue();
+
+    requireSuccess(
+        audits.diary(
+            IMRAN,
+            new SaveDiaryEntry(
+                Optional.of(plan.place()),
+                DiaryKind.ONE_TO_ONE,
+                TODAY,
+                Optional.empty(),
+                "Director",
+                "Frank."),
+            CommandOptions.now()));
+
+    assertThat(isDue(GRACE, "scrutineer-one-to-ones")).isFalse();
+    assertThat(audits.workspace(IMRAN).orElseThrow().diary()).hasSameSizeAs(before.diary());
+    assertThat(audits.workspace(GRACE).orElseThrow().diary()).isEmpty();
+    assertThat(history(GRACE, "DIARY-2026-0001")).noneMatch(entry -> entry.contains("Frank"));
+    assertThat(
+            refusal(audits.diary(IMRAN, new RemoveDiaryEntry(plan.place()), CommandOptions.now())))
+        .contains("no longer");
+  }
+
+  @Test
+  @Order(7)
+  void an_observation_is_attached_to_a_meeting() {
+    Workspace.Meeting meeting = audits.workspace(IMRAN).orElseThrow().meetings().get(0);
+
+    Workspace after =
+        requireSuccess(
+            audits.diary(
+                IMRAN,
+                new SaveDiaryEntry(
+                    Optional.empty(),
+                    DiaryKind.OBSERVATION,
+                    meeting.on(),
+                    Optional.of(meeting.id()),
+                    "",
+                    "Well run."),
+                CommandOptions.now()));
+
+    assertThat(after.diary())
+        .anyMatch(
+            entry ->
+                entry.meeting().equals(Optional.of(meeting.id()))
+                    && entry.subject().equals(meeting.name()));
+    assertThat(
+            refusal(
+                audits.diary(
+                    IMRAN,
+                    new SaveDiaryEntry(
+                        Optional.empty(),
+                        DiaryKind.OBSERVATION,
+                        TODAY,
+                        Optional.of("none/none"),
+                        "",
+                        ""),
+                    CommandOptions.now())))
+        .startsWith("Select a meeting");
+  }
+
+  @Test
+  @Order(8)
+  void the_next_audit_shows_the_boards_answers_and_the_sample_can_be_repeated() {
+    AuditView next =
+        audits.view(IMRAN_IN_KENT, begin(IMRAN_IN_KENT, "decision-audit")).orElseThrow();
+
+    assertThat(next.previous())
+        .extracting(AuditView.Recommendation::answer)
+        .containsExactly(Optional.of("Action agreed"), Optional.empty());
+    assertThat(next.previous().get(0).actions().get(0)).startsWith("Add a prompt");
+    assertThat(audits.report(user("kent", "steven-barnes"), next.previous().get(0).audit()))
+        .isPresent();
+    assertThat(audits.report(user("kent", "joanna-reeve"), next.previous().get(0).audit()))
+        .isEmpty();
+    long sample = casework.scrutiny().samples(DIANE).orElseThrow().get(0).place();
+    assertThat(
+            casework.scrutiny().sample(DIANE, sample).orElseThrow().repeated().orElseThrow().same())
+        .isTrue();
+  }
+
+  @Test
+  @Order(9)
+  void a_successor_takes_over_without_the_drafts_when_the_appointment_ends() {
+    String audit = begin(IMRAN_IN_KENT, "decision-audit");
+    work(IMRAN_IN_KENT, audit, new TakeScrutinySample(RECENT, 5, "1", true));
+    work(IMRAN_IN_KENT, audit, new SaveScrutinyReport("", "Unfinished.", List.of(), 0));
+    TenantUser successor = user("kent", "successor");
+    String appointment =
+        casework
+            .scrutiny()
+            .queries()
+            .read(
+                DIANE,
+                request ->
+                    PartnershipJournal.of(request).journal().entries().stream()
+                        .flatMap(
+                            entry ->
+                                entry.what() instanceof AppointmentEvent.Appointed made
+                                        && made.person().equals(IMRAN.person())
+                                    ? Stream.of(made.appointment())
+                                    : Stream.<String>empty())
+                        .findFirst()
+                        .orElseThrow())
+            .orElseThrow();
+    for (PeopleCommand command :
+        List.<PeopleCommand>of(
+            new PersonCommand.NamePerson(successor.person(), "Sam Ford"),
+            new AppointmentCommand.Appoint(
+                successor.person(),
+                "county-council",
+                new HoldsPost("partnership-scrutineer"),
+                TODAY,
+                Optional.empty(),
+                Map.of()),
+            new AppointmentCommand.EndAppointment(
+                appointment,
+                Optional.empty(),
+                AppointmentEvent.AppointmentEnded.Because.LEFT,
+                Optional.empty()))) {
+      requireSuccess(casework.people().execute(DIANE, command, CommandOptions.now()));
+    }
+
+    assertThat(audits.view(IMRAN_IN_KENT, audit)).isEmpty();
+    assertThat(audits.workspaces(IMRAN.person())).hasSize(1);
+    assertThat(audits.view(DIANE, audit).orElseThrow().status())
+        .contains("no longer holds the role");
+    assertThat(begin(successor, "decision-audit")).isEqualTo(audit);
+    assertThat(work(successor, audit, new TakeScrutinySample(RECENT, 5, "1", false)).conclusions())
+        .isEmpty();
+    assertThat(history(successor, audit)).noneMatch(entry -> entry.contains("Unfinished"));
+  }
+
+  @Test
+  @Order(10)
+  void an_independent_chair_audits_only_what_they_read_and_can_report_on_an_empty_year() {
+    for (TenantUser chair :
+        List.of(user("dudley", "robert-okafor"), user("stockport", "judith-mayer"))) {
+      String audit = begin(chair, "decision-audit");
+      SamplingFrame empty =
+          new SamplingFrame(LocalDate.of(2019, 1, 1), LocalDate.of(2019, 12, 31), Optional.empty());
+      assertThat(work(chair, audit, new TakeScrutinySample(empty, 5, "1", false)).cases())
+          .isEmpty();
+      work(
+          chair,
+          audit,
+          new SubmitScrutinyReport(
+              work(
+                      chair,
+                      audit,
+                      new SaveScrutinyReport("", "Why none?", List.of("Check the threshold."), 0))
+                  .revision()));
+      assertThat(audits.paper(chair, audit).orElseThrow().says().toString())
+          .contains("no decided reviews");
+
+      AuditView.Work work =
+          work(
+              chair,
+              begin(chair, "decision-audit"),
+              new TakeScrutinySample(RECENT, 50, "1", false));
+      assertThat(references(work))
+          .allMatch(reference -> casework.cases().view(chair, reference).isPresent());
+      assertThat(casework.partnerships().caller(chair).orElseThrow().scrutineer()).isFalse();
+      assertThat(casework.comparisons().compare(chair, Years.standard(TODAY), "")).isPresent();
+    }
+    assertThat(audits.workspace(user("dudley", "marie-lennox"))).isEmpty();
+    assertThat(
+            refusal(
+                audits.begin(
+                    user("dudley", "angela-dunn"),
+                    new BeginScrutinyAudit("decision-audit"),
+                    CommandOptions.now())))
+        .contains("Your role");
+  }
+}

@@ -1,0 +1,233 @@
+package org.candour.application.scrutinyaudit;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.application.request.RequestContext;
+import org.candour.application.store.AccessScope;
+import org.candour.application.worklist.WorkListQueries;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.RecurringObligation;
+import org.candour.engine.validation.Authority;
+
+/** Builds the caller's {@link Workspace} in one partnership. */
+record WorkspaceBuilder(RequestContext request) {
+
+  private static final Duration MEETINGS_EITHER_SIDE = Duration.ofDays(92);
+  private static final int MAX_CASE_TASKS = 10;
+
+  Workspace build() {
+    List<AuditView> audits = Audit.all(request).stream().map(Audit::summary).toList();
+    boolean scrutinises = request.caller().scrutinises();
+    return new Workspace(
+        request.caller(),
+        scrutinises ? tasks(audits) : List.of(),
+        audits,
+        scrutinises && DiaryHandler.type(request).isPresent(),
+        diary(),
+        scrutinises ? meetings() : List.of());
+  }
+
+  private List<Workspace.Task> tasks(List<AuditView> audits) {
+    Framework framework = request.caller().framework();
+    Authority authority = Audit.authority(request);
+    Set<String> posts = authority.postsOf(request.person());
+    Map<String, Optional<BodyView>> bodies = new HashMap<>();
+    RecurringDutyCalculator calculator =
+        new RecurringDutyCalculator(
+            request.partnership(), request.tx(), request.data(), request.now());
+    List<Workspace.Task> tasks = new ArrayList<>();
+    Map<String, LocalDate> dueByType = new HashMap<>();
+    for (RecurringDuty duty : framework.duties().values()) {
+      if (!(duty.owner() instanceof Owner.HolderOf holder && posts.contains(holder.post()))) {
+        continue;
+      }
+      ScrutinyRules opens =
+          duty.opens()
+              .flatMap(framework::pathway)
+              .map(ScrutinyRules::of)
+              .orElse(ScrutinyRules.NONE);
+      bodies
+          .computeIfAbsent(
+              duty.body().orElse(BodyFile.NO_BODY), body -> calculator.of(request.person(), body))
+          .stream()
+          .flatMap(view -> view.obligations(duty.id()).stream())
+          .map(RecurringObligation::expected)
+          .filter(ExpectedOccurrence::open)
+          .map(ExpectedOccurrence::by)
+          .min(Comparator.naturalOrder())
+          .ifPresent(
+              due -> {
+                if (opens.report().isPresent()) {
+                  dueByType.put(duty.opens().orElseThrow(), due);
+                } else if (opens.diary()) {
+                  tasks.add(
+                      task(
+                          Workspace.TaskKind.DIARY,
+                          "",
+                          "Record a one-to-one",
+                          duty.name(),
+                          Optional.of(due)));
+                } else {
+                  tasks.add(
+                      task(
+                          Workspace.TaskKind.DUTY,
+                          duty.id(),
+                          duty.name(),
+                          "Recurring task",
+                          Optional.of(due)));
+                }
+              });
+    }
+    framework.matterTypes().stream()
+        .filter(type -> authority.audits(request.person(), type))
+        .forEach(
+            type ->
+                tasks.add(auditTask(type, audits, Optional.ofNullable(dueByType.get(type.id())))));
+    tasks.addAll(caseTasks());
+    tasks.sort(
+        Comparator.comparing((Workspace.Task task) -> task.due().orElse(LocalDate.MAX))
+            .thenComparing(task -> task.kind() != Workspace.TaskKind.AUDIT)
+            .thenComparing(Workspace.Task::kind));
+    return tasks;
+  }
+
+  private Workspace.Task auditTask(
+      ReviewType type, List<AuditView> audits, Optional<LocalDate> due) {
+    return audits.stream()
+        .filter(audit -> audit.type().id().equals(type.id()) && audit.submitted().isEmpty())
+        .findFirst()
+        .map(
+            audit ->
+                task(
+                    Workspace.TaskKind.AUDIT,
+                    audit.reference(),
+                    nextStep(audit),
+                    type.name() + ": " + Sentence.uncapitalise(audit.status()),
+                    due))
+        .orElseGet(
+            () ->
+                task(
+                    Workspace.TaskKind.BEGIN_AUDIT,
+                    type.id(),
+                    "Begin the " + Sentence.uncapitalise(type.name()),
+                    "Not begun",
+                    due));
+  }
+
+  private static String nextStep(AuditView audit) {
+    return audit
+        .work()
+        .map(
+            work ->
+                work.completed() < work.total()
+                    ? "Finish the " + Sentence.uncapitalise(audit.type().name())
+                    : "Write and submit your report")
+        .orElse(
+            audit.canSample()
+                ? "Choose the audit sample"
+                : "View the " + Sentence.uncapitalise(audit.type().name()));
+  }
+
+  private List<Workspace.Task> caseTasks() {
+    WorkListQueries lists = new WorkListQueries(request);
+    return lists.firstTasks(lists.owingScope(), MAX_CASE_TASKS).rows().stream()
+        .filter(row -> !row.reference().isEmpty())
+        .map(
+            row ->
+                task(
+                    Workspace.TaskKind.CASE,
+                    row.reference(),
+                    row.stepName(),
+                    row.reference(),
+                    Optional.of(LondonTime.lastDay(row.dueBefore()))))
+        .toList();
+  }
+
+  private Workspace.Task task(
+      Workspace.TaskKind kind, String target, String name, String about, Optional<LocalDate> due) {
+    LocalDate today = LondonTime.dayOf(request.now());
+    long late =
+        due.filter(today::isAfter)
+            .map(
+                day ->
+                    day.plusDays(1)
+                        .datesUntil(today.plusDays(1))
+                        .filter(each -> request.data().calendar().closed(each).isEmpty())
+                        .count())
+            .orElse(0L);
+    return new Workspace.Task(kind, target, name, about, due, late);
+  }
+
+  private List<Workspace.DiaryEntry> diary() {
+    return DiaryHandler.ownEntries(request).stream()
+        .map(
+            entry ->
+                new Workspace.DiaryEntry(
+                    entry.place(),
+                    entry.event().activity(),
+                    entry.event().on(),
+                    entry.planned(),
+                    entry
+                        .event()
+                        .body()
+                        .flatMap(
+                            body -> entry.event().meeting().map(meeting -> body + "/" + meeting)),
+                    entry
+                        .event()
+                        .answers()
+                        .getOrDefault(ScrutinyAuditEvent.SUBJECT, new Value.Erased())
+                        .words(),
+                    Audit.text(entry.event().answers(), ScrutinyAuditEvent.NOTES)))
+        .sorted(Comparator.comparing(Workspace.DiaryEntry::on).reversed())
+        .toList();
+  }
+
+  private AccessScope scope() {
+    return AccessScope.of(
+        Engine.accessProfile(
+            request.data().history(),
+            request.data().appointments(),
+            request.person(),
+            request.now()));
+  }
+
+  private List<Workspace.Meeting> meetings() {
+    return request
+        .tx()
+        .meetings()
+        .between(
+            request.partnership(),
+            scope(),
+            request.now().minus(MEETINGS_EITHER_SIDE),
+            request.now().plus(MEETINGS_EITHER_SIDE))
+        .stream()
+        .filter(meeting -> !meeting.cancelled())
+        .map(
+            meeting ->
+                new Workspace.Meeting(
+                    meeting.body() + "/" + meeting.meeting(),
+                    request.bodyName(meeting.body()),
+                    LondonTime.dayOf(meeting.startsAt())))
+        .toList();
+  }
+}
