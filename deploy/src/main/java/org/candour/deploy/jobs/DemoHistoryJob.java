@@ -1,5 +1,6 @@
 package org.candour.deploy.jobs;
 
+import org.candour.deploy.demo.DemoReports;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.inject.Inject;
@@ -21,14 +22,16 @@ public class DemoHistoryJob implements Job {
   private static final Logger LOG = Logger.getLogger(DemoHistoryJob.class.getName());
 
   private final DemoHistory history;
+  private final DemoReports reports;
   private final DemoSignInProvider signIns;
   private final AtomicBoolean pending = new AtomicBoolean();
 
   @Resource @Nullable ManagedThreadFactory threads;
 
   @Inject
-  public DemoHistoryJob(DemoHistory history, DemoSignInProvider signIns) {
+  public DemoHistoryJob(DemoHistory history, DemoReports reports, DemoSignInProvider signIns) {
     this.history = history;
+    this.reports = reports;
     this.signIns = signIns;
   }
 
@@ -63,6 +66,7 @@ public class DemoHistoryJob implements Job {
   private void seed() {
     try {
       history.seed();
+      reports.seed();
       LOG.info("The demo's history has been added");
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, "The demo's history could not be added", e);

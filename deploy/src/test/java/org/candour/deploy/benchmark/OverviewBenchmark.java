@@ -2,6 +2,7 @@ package org.candour.deploy.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.sql.Connection;
 import java.time.LocalDate;
 import java.time.Month;
@@ -45,8 +46,8 @@ class OverviewBenchmark {
   private static final int IMPORTED_YEARS = 15;
   private static final int LIVE_YEARS = 10;
   private static final int ACTIONS_A_REVIEW = 8;
-  private static final int WARM_UP = 10;
-  private static final int RUNS = 21;
+  private static final int WARM_UP = 5;
+  private static final int RUNS = 11;
 
   private final TemplateRenderer templates = new TemplateRenderer();
 
@@ -100,6 +101,7 @@ class OverviewBenchmark {
 
   private static void measure(String what, Supplier<Object> work) {
     long[] millis = new long[WARM_UP + RUNS];
+long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     for (int run = 0; run < millis.length; run++) {
       long begin = System.nanoTime();
       assertThat(work.get()).isNotNull();
@@ -107,7 +109,7 @@ class OverviewBenchmark {
     }
     long[] measured = Arrays.stream(millis).skip(WARM_UP).sorted().toArray();
     System.out.printf(
-        "%s: median %d ms, slowest %d ms%n", what, measured[RUNS / 2], measured[RUNS - 1]);
+        "%s: median %d ms, slowest %d ms, mean CPU time in Java %d ms%n", what, measured[RUNS / 2], measured[RUNS - 1], (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpu) / 1_000_000 / millis.length);
   }
 
   private static LocalDate today() {
