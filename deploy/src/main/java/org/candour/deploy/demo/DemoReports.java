@@ -1,26 +1,28 @@
 package org.candour.deploy.demo;
 
-import java.util.ArrayList;
-import org.candour.application.files.AttachmentService;
-import org.candour.application.cases.CaseView;
-import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
+import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.inject.Inject;
-import java.util.List;
 import java.time.LocalDate;
-import org.candour.domain.time.LondonTime;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import org.candour.domain.pathway.MatterType;
-import org.candour.domain.time.OnDate;
-import org.candour.application.command.Outcome;
-import org.candour.domain.tenancy.PartnershipId;
-import org.candour.application.command.PeriodReportCommand;
-import org.candour.application.periodreports.PeriodReportService;
-import org.candour.domain.tenancy.PersonId;
-import org.candour.application.periodreports.ReportKey;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cdi.SingletonBean;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PeriodReportCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.periodreports.PeriodReportService;
+import org.candour.application.periodreports.ReportKey;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.OnDate;
+
 /** Starts last year's annual reports in the demo. They draw on its history, so they follow it. */
 @SingletonBean
 public class DemoReports {
@@ -43,17 +45,47 @@ public class DemoReports {
   }
 
   private void seed(JsonNode report, JsonNode texts) {
-    TenantUser unit = new TenantUser(new PartnershipId(report.path("partnership").asText()), new PersonId(report.path("by").asText()));
+    TenantUser unit =
+        new TenantUser(
+            new PartnershipId(report.path("partnership").asText()),
+            new PersonId(report.path("by").asText()));
     LocalDate due = LondonTime.dayOf(casework.now()).plusDays(DAYS_TO_WRITE);
-    Outcome<CaseView> opened = casework.matters().open(unit, report.path("matter").asText(),
-        Map.of(MatterType.TITLE, new Value.Text("Last year’s report"), "report-due", new Value.Moment(new OnDate(due.plusWeeks(1)))), CommandOptions.now());
+    Outcome<CaseView> opened =
+        casework
+            .matters()
+            .open(
+                unit,
+                report.path("matter").asText(),
+                Map.of(
+                    MatterType.TITLE,
+                    new Value.Text("Last year’s report"),
+                    "report-due",
+                    new Value.Moment(new OnDate(due.plusWeeks(1)))),
+                CommandOptions.now());
     DemoScriptRunner.requireSuccess(opened);
     PeriodReportService reports = casework.periodReports();
-    ReportKey key = reports.keyOf(unit, ((Outcome.Done<CaseView>) opened).result().reference()).orElseThrow();
+    ReportKey key =
+        reports.keyOf(unit, ((Outcome.Done<CaseView>) opened).result().reference()).orElseThrow();
     List<PeriodReportCommand> commands = new ArrayList<>();
-    report.path("writes").forEach(section -> commands.add(new PeriodReportCommand.WriteSection(section.asText(), texts.path(section.asText()).asText(), 0)));
-    report.path("requests").properties().forEach(request -> commands.add(new PeriodReportCommand.RequestSection(request.getKey(), new PersonId(request.getValue().asText()), due)));
-    commands.forEach(command -> DemoScriptRunner.requireSuccess(reports.execute(unit, key, command, CommandOptions.now())));
+    report
+        .path("writes")
+        .forEach(
+            section ->
+                commands.add(
+                    new PeriodReportCommand.WriteSection(
+                        section.asText(), texts.path(section.asText()).asText(), 0)));
+    report
+        .path("requests")
+        .properties()
+        .forEach(
+            request ->
+                commands.add(
+                    new PeriodReportCommand.RequestSection(
+                        request.getKey(), new PersonId(request.getValue().asText()), due)));
+    commands.forEach(
+        command ->
+            DemoScriptRunner.requireSuccess(
+                reports.execute(unit, key, command, CommandOptions.now())));
     if (report.path("sent").asBoolean()) {
       DemoScriptRunner.requireSuccess(reports.send(unit, key, attachments));
     }

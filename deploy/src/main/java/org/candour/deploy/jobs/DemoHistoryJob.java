@@ -1,6 +1,5 @@
 package org.candour.deploy.jobs;
 
-import org.candour.deploy.demo.DemoReports;
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.inject.Inject;
@@ -11,6 +10,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.deploy.demo.DemoHistory;
+import org.candour.deploy.demo.DemoReports;
 import org.candour.deploy.demo.DemoSignInProvider;
 import org.jspecify.annotations.Nullable;
 

@@ -101,7 +101,7 @@ class OverviewBenchmark {
 
   private static void measure(String what, Supplier<Object> work) {
     long[] millis = new long[WARM_UP + RUNS];
-long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+    long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     for (int run = 0; run < millis.length; run++) {
       long begin = System.nanoTime();
       assertThat(work.get()).isNotNull();
@@ -109,7 +109,13 @@ long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
     long[] measured = Arrays.stream(millis).skip(WARM_UP).sorted().toArray();
     System.out.printf(
-        "%s: median %d ms, slowest %d ms, mean CPU time in Java %d ms%n", what, measured[RUNS / 2], measured[RUNS - 1], (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpu) / 1_000_000 / millis.length);
+        "%s: median %d ms, slowest %d ms, mean CPU time in Java %d ms%n",
+        what,
+        measured[RUNS / 2],
+        measured[RUNS - 1],
+        (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpu)
+            / 1_000_000
+            / millis.length);
   }
 
   private static LocalDate today() {

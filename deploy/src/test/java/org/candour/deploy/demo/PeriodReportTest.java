@@ -1,6 +1,5 @@
 package org.candour.deploy.demo;
 
-import org.candour.application.board.BoardOverview;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.ReportingFixture.TODAY;
 import static org.candour.deploy.demo.ReportingFixture.user;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.board.BoardOverview;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.AgendaCommand;
@@ -257,15 +257,22 @@ class PeriodReportTest {
   }
 
   @Test
- void the_demo_has_one_being_written_and_one_awaiting_approval() {
- new DemoReports(casework, fixture.attachments).seed();
+  void the_demo_has_one_being_written_and_one_awaiting_approval() {
+    new DemoReports(casework, fixture.attachments).seed();
 
- assertThat(view(MK, new ReportKey(ANNUAL, "2025-04")).gaps().toString()).contains("Waiting for Imran Qureshi");
- assertThat(casework.boardOverview().view(user("kent", "steven-barnes"), Optional.empty()).orElseThrow().waiting())
-   .extracting(BoardOverview.Item::kind).contains("To sign off");
- }
+    assertThat(view(MK, new ReportKey(ANNUAL, "2025-04")).gaps().toString())
+        .contains("Waiting for Imran Qureshi");
+    assertThat(
+            casework
+                .boardOverview()
+                .view(user("kent", "steven-barnes"), Optional.empty())
+                .orElseThrow()
+                .waiting())
+        .extracting(BoardOverview.Item::kind)
+        .contains("To sign off");
+  }
 
- @Test
+  @Test
   void there_is_one_for_each_whole_period() {
     start(MK, ANNUAL, "2010-04");
 

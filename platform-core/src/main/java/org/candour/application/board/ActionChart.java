@@ -47,10 +47,10 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
     List<String> agencies = List.copyOf(byAgency.keySet());
     List<List<Count>> counts =
         counting.table(byAgency.values().stream().map(ActionGroups::groups).toList());
- if (!showsAny(counts)) {
- agencies = List.of("All agencies");
- counts = List.of(counting.breakdown(actions.groups()));
- }
+    if (!showsAny(counts)) {
+      agencies = List.of("All agencies");
+      counts = List.of(counting.breakdown(actions.groups()));
+    }
     List<StackedBars.Bar> bars = new ArrayList<>();
     List<List<String>> rows = new ArrayList<>();
     for (int row = 0; row < agencies.size(); row++) {
@@ -69,8 +69,7 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
         IntStream.range(0, TONES.size())
             .mapToObj(series -> new LegendEntry(ActionGroups.LABELS.get(series), TONES.get(series)))
             .toList();
-    boolean anyShown =
-        showsAny(counts);
+    boolean anyShown = showsAny(counts);
     return new Chart(
         TOPIC,
         headline(actions, byAgency, counting),
@@ -114,10 +113,10 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
   }
 
   private static boolean showsAny(List<List<Count>> counts) {
- return counts.stream().flatMap(List::stream).anyMatch(count -> count.value().orElse(0) > 0);
- }
+    return counts.stream().flatMap(List::stream).anyMatch(count -> count.value().orElse(0) > 0);
+  }
 
- private String agency(CountedRow row) {
+  private String agency(CountedRow row) {
     String id = row.action().orElseThrow().agency();
     return id.isEmpty() ? OTHERS : register.agencyName(id);
   }

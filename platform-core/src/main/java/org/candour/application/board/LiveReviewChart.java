@@ -32,6 +32,7 @@ import org.candour.engine.summary.ReviewSummary;
 record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
 
   private static final String TOPIC = "Live reviews";
+  private static final String FIRST_PHASE = "Setting up";
   private static final int MAX_BARS = 12;
   private static final double DAYS_IN_MONTH = 30.44;
   private static final List<Tone> TONES =
@@ -64,7 +65,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
     if (open.isEmpty()) {
       return Chart.empty(TOPIC, headline, "A review is drawn only for those who can open it.");
     }
-    List<String> phases = new ArrayList<>();
+    List<String> phases = new ArrayList<>(List.of(FIRST_PHASE));
     List<StackedBars.Bar> bars =
         open.stream().limit(MAX_BARS).map(row -> bar(row, phases)).toList();
     String note =
@@ -156,7 +157,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
 
   /** Returns the phases reached since the decision, each from the day that its step opened. */
   private List<Phase> phases(CountedRow row) {
-    List<Phase> phases = new ArrayList<>(List.of(new Phase("Setting up", row.day())));
+    List<Phase> phases = new ArrayList<>(List.of(new Phase(FIRST_PHASE, row.day())));
     Optional<ReviewStatus> review =
         request
             .data()

@@ -341,7 +341,9 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
         .orElse(counting);
   }
 
-  /** A small total has no lines of its own, because even their labels would describe its cases. */
+  /**
+   * If every line is withheld, only the total is given: even the labels would describe its cases.
+   */
   private ReportTable breakdown(
       String title,
       List<String> columns,
@@ -354,7 +356,9 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
           ReportTable.Kind.FIGURES, title, columns, List.of(), List.of(), List.of(), ifNone);
     }
     Count total = counting.disclosure().count(all.size());
-    if (total.withheld() || counting.hasFewUnopened()) {
+    List<List<CountedRow>> values = List.copyOf(groups.values());
+    List<Count> counts = counting.breakdown(values);
+    if (total.withheld() || counts.stream().allMatch(Count::withheld)) {
       return table(
           ReportTable.Kind.FIGURES,
           title,
@@ -364,14 +368,14 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
           List.of(counting.count(all)),
           "");
     }
-    List<List<CountedRow>> values = List.copyOf(groups.values());
+
     return table(
         ReportTable.Kind.CHART,
         title,
         columns,
         List.copyOf(groups.keySet()),
         values,
-        counting.breakdown(values),
+        counts,
         counting.count(all).withheld() ? "" : "Total: " + total.text() + ".");
   }
 
