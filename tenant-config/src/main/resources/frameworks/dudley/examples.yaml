@@ -583,7 +583,7 @@ examples:
 
   panel-recommends:
     name: The panel, led by its chair, makes a recommendation with reasons, and the case goes to the Independent Chair
-    rules: [DU-I-04, DU-I-05, DU-A-02, DU-E-09]
+    rules: [DU-I-04, DU-I-05, DU-A-02, DU-E-09, DU-Q-01]
     from: scoping-out
     given: [{ at: 2026-04-10, involve: [housing] }]
     rows:
@@ -615,7 +615,7 @@ examples:
 
   chair-decides:
     name: Only the Independent Chair decides, with reasons, and need not follow the panel
-    rules: [DU-I-04, DU-I-05, DU-A-10, DU-E-07]
+    rules: [DU-I-04, DU-I-05, DU-A-10, DU-E-07, DU-Q-01]
     from: recommended
     rows:
       - { when: { at: 2026-04-24, decide: sar-decision, option: sar }, then: { marked: { late: none }, steps: { family-told: open, terms-of-reference: open, reviewers-commissioned: open, referrer-told: open } } }
@@ -1038,7 +1038,7 @@ examples:
 
   audit-returns:
     name: An agency returns the form with evidence of impact and any urgent concerns, or sends a nil return
-    rules: [DU-T-06, DU-T-07, DU-T-09]
+    rules: [DU-T-06, DU-T-07, DU-T-09, DU-K-08]
     from: tool-sent
     rows:
       - { when: { by: housing, do: returns, answer: return, without: urgent-concerns }, then: { refused: [DU-T-09] } }

@@ -2485,6 +2485,16 @@ examples:
     when: { decide: inspection-received, option: monitor, present: [assurance/council-adults, assurance/health, assurance/police], answers: { update-due: 2026-05-29 } }
     then: { steps: { plan-update: open }, due: { MK-Q-11: 2026-05-29 } }
 
+  restraint-reviewed:
+    name: The Delivery Group writes and approves the review of restraint
+    rules: [MK-Q-09]
+    review: restraint-review
+    given: [{ at: 2026-03-02, by: delivery/health, refer: restraint-review, answers: { report-due: 2026-05-29 } }]
+    rows:
+      - { then: { due: { MK-Q-09: 2026-05-29 }, steps: { written: open, approval: waits } } }
+      - { when: { by: delivery/health, do: written, without: period-report }, then: { refused: [MK-Q-09] } }
+      - { when: { by: delivery/health, do: written }, then: { steps: { approval: open } } }
+
   serious-violence-report-considered:
     name: The Assurance Group considers the update on the Serious Violence Duty and can ask for more information
     rules: [MK-Q-12]

@@ -228,7 +228,7 @@ examples:
 
   recommendation-first:
     name: The Independent Chair decides after the Service Director has made a recommendation with reasons
-    rules: [ST-I-02]
+    rules: [ST-I-02, ST-Q-01]
     from: considered
     rows:
       - { when: { decide: chair-decision, option: scr }, then: { refused: [ST-I-03], says: Service Director } }
@@ -245,7 +245,7 @@ examples:
 
   chair-decides:
     name: Only the Independent Chair makes the final decision, with reasons
-    rules: [ST-I-03, ST-A-11, ST-E-05, ST-E-09, ST-K-01, ST-K-02]
+    rules: [ST-I-03, ST-A-11, ST-E-05, ST-E-09, ST-K-01, ST-K-02, ST-Q-01]
     from: recommended
     rows:
       - { when: { decide: chair-decision, option: scr }, then: { steps: { chair-decision: met, scr-commissioned: open, ofsted-and-panel-told: open, no-review-submitted: not asked, national-panel-scrutiny: not asked }, tells: { ofsted-and-panel-told: [Ofsted, SCR National Panel] } } }

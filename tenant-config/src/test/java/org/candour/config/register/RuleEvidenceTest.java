@@ -55,6 +55,16 @@ class RuleEvidenceTest {
   }
 
   @Test
+  void is_counted_on_the_coverage_page() throws IOException {
+    String current = CoveragePage.of(evidence, rules);
+    Files.writeString(Path.of("target/coverage.md"), current);
+
+    assertThat(Files.readString(Path.of("docs/coverage.md")).lines())
+        .withFailMessage("Copy tenant-config/target/coverage.md to tenant-config/docs.")
+        .containsExactlyElementsOf(current.lines().toList());
+  }
+
+  @Test
   void names_only_examples_that_list_the_rule() {
     Set<String> listed = new HashSet<>();
     for (PartnershipId partnership : BundledFrameworks.partnerships()) {
