@@ -37,6 +37,11 @@ public final class YamlEdits {
     return List.copyOf(all);
   }
 
+  /** Applies the edits that {@link #between} computed, without parsing the whole text for each. */
+  public static String applyAll(YamlLayout layout, List<YamlEdit> edits) {
+    return BatchEditor.apply(layout, edits);
+  }
+
   /** Applies the edits in order. */
   public static String apply(String yaml, List<YamlEdit> edits) {
     String changed = yaml;

@@ -1,5 +1,7 @@
 package org.candour.config.review;
 
+import org.candour.config.form.SharedRule;
+import org.candour.engine.dryrun.CaseDifference;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -70,6 +72,13 @@ final class ChangeFinder {
   private static final Set<String> WORDING =
       Set.of("task", "done", "event", "hint", "otherwise", "phase", "clock", "milestone");
 
+  private static final String REWORDED = "wording of the rule: ";
+
+  /** The lists whose order means something. */
+  private static final Set<String> ORDERED = Set.of("stages", "facts", "rotates", "columns");
+
+  private static final Set<CaseDifference.Kind> DATES = Set.of(CaseDifference.Kind.SOONER, CaseDifference.Kind.LATER, CaseDifference.Kind.DATED, CaseDifference.Kind.UNDATED);
+
   private final DraftComparison comparison;
   private final EditablePolicy before;
   private final EditablePolicy after;
@@ -96,16 +105,23 @@ final class ChangeFinder {
                   + after.breadcrumb("agencies." + merge.successor())
                   + ", with its seats, people and open work",
               Risk.REMOVAL,
-              difference -> difference.owes().equals(heir)));
+              difference -> difference.kind() == CaseDifference.Kind.OWED_BY_OTHERS && difference.owes().equals(heir)));
     }
     compareSection("");
     compareUnattachedRules();
-    return found.stream().filter(isFirst()).toList();
+    Set<String> texts = found.stream().map(Found::text).collect(Collectors.toSet());
+    Set<String> seen = new HashSet<>();
+    return found.stream()
+        // Wording that only follows its setting is the same change.
+        .filter(change -> !change.text().contains(REWORDED) || !texts.contains(change.text().replace(REWORDED, "")))
+        .filter(change -> seen.add(change.text()))
+        .toList();
   }
 
-  private static Predicate<Found> isFirst() {
-    Set<String> seen = new HashSet<>();
-    return change -> seen.add(change.text());
+  /** A form can write the same list in another order, or a sole item as a list. */
+  private static boolean isSame(String key, @Nullable Object old, @Nullable Object now) {
+    return Objects.equals(old, now)
+        || (old != null && now != null && !ORDERED.contains(key) && Set.copyOf(PolicyTree.items(old)).equals(Set.copyOf(PolicyTree.items(now))));
   }
 
   private void compareSection(String at) {
@@ -113,7 +129,7 @@ final class ChangeFinder {
     Map<String, Object> now = after.keys(at);
     boolean limits = false;
     for (String key : union(old, now)) {
-      if (Objects.equals(old.get(key), now.get(key))
+      if (isSame(key, old.get(key), now.get(key))
           || PolicySectionRemoval.RULE_DEFINITION_KEYS.contains(key)
           || (at.isEmpty() && UNLISTED.contains(key))) {
         continue;
@@ -379,12 +395,17 @@ final class ChangeFinder {
       add(
           at,
           Risk.WORDING,
-          subject + "wording of the rule: " + WordDiff.of(old.says(), now.says()),
+          subject + REWORDED + WordDiff.of(old.says(), now.says()) + sharing(now),
           false);
     } else if (!old.assumed().equals(now.assumed())
         || !old.cites().section().equals(now.cites().section())) {
       add(at, Risk.WORDING, subject + "the rule’s source or assumption has changed", false);
     }
+  }
+
+  private String sharing(Rule rule) {
+    int places = new SharedRule(after, rule.id().value()).places().size();
+    return places > 1 ? " (in all " + places + " places that share it)" : "";
   }
 
   private void compareUnattachedRules() {
@@ -418,12 +439,7 @@ final class ChangeFinder {
         risk != Risk.WORDING
             && risk != Risk.ADDITION
             && !at.isEmpty()
-            && departures.stream()
-                .anyMatch(
-                    departure ->
-                        at.equals(departure.at())
-                            || PolicyTree.within(departure.at(), at)
-                            || EditablePolicy.parentPath(at).equals(departure.at()));
+            && departures.stream().flatMap(departure -> departure.settings().stream()).anyMatch(setting -> PolicyTree.within(setting, at));
     Set<List<String>> steps = new HashSet<>();
     for (Framework framework :
         affectsCases
@@ -444,6 +460,6 @@ final class ChangeFinder {
         new Found(
             Sentence.capitalise(text),
             national ? Risk.NATIONAL_RULE : risk,
-            difference -> steps.contains(List.of(difference.review(), difference.step()))));
+            difference -> steps.contains(List.of(difference.review(), difference.step())) && (PolicyTree.isStep(at) || DATES.contains(difference.kind()) == at.endsWith(".limits"))));
   }
 }

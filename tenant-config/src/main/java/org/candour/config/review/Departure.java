@@ -1,5 +1,6 @@
 package org.candour.config.review;
 
+import java.util.Set;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.parser.NationalRuleParser;
@@ -10,6 +11,7 @@ import org.candour.domain.rule.Reason;
  *
  * @param says the rule's wording in the base version
  * @param at the document path of the first section affected
+ * @param settings the document paths of the settings that were weakened
  * @param changes what was done to it, one line each
  * @param reason the author's reason; empty if none has been given in this draft
  * @param ownerOnly whether it only passes to a different person or group
@@ -17,12 +19,12 @@ import org.candour.domain.rule.Reason;
 public record Departure(
     String rule,
     String says,
-    String at,
+    String at, Set<String> settings,
     List<String> changes,
     Optional<String> reason,
     boolean ownerOnly) {
   public Departure {
-    changes = List.copyOf(changes);
+    changes = List.copyOf(changes); settings = Set.copyOf(settings);
   }
 
   /** Returns the refusal for sending the draft with no reason. */

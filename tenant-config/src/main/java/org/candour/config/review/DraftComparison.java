@@ -1,5 +1,7 @@
 package org.candour.config.review;
 
+import org.candour.config.prose.PlainPolicy;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.casemigration.LiveCaseEffects;
@@ -12,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A valid draft beside the version that it amends. */
 public final class DraftComparison {
+  /** Every page of a draft with a merger needs the same merged base, which is slow to build. */
+  private static final AtomicReference<@Nullable Merged> LAST_MERGED = new AtomicReference<>();
+
   private final ParsedDraft base;
   private final ParsedDraft draft;
   private final ParsedDraft merged;
@@ -20,13 +25,25 @@ public final class DraftComparison {
   private DraftComparison(ParsedDraft base, ParsedDraft draft) {
     this.base = base;
     this.draft = draft;
-    EditablePolicy old = base.text().orElseThrow();
-    this.merged =
-        Optional.of(OrganisationMerge.applyAll(old, text()).yaml())
-            .filter(yaml -> !yaml.equals(old.yaml()))
-            .map(yaml -> ParsedDraft.of(yaml, UploadContext.unknown()))
-            .filter(DraftComparison::isValid)
-            .orElse(base);
+    this.merged = withMergers(base, OrganisationMerge.between(base.text().orElseThrow(), text()));
+  }
+
+  private record Merged(String base, List<OrganisationMerge> mergers, ParsedDraft result) {}
+
+  /** Applies a draft's mergers to its base version, so that only its other changes differ. */
+  private static ParsedDraft withMergers(ParsedDraft base, List<OrganisationMerge> mergers) {
+    if (mergers.isEmpty()) {
+      return base;
+    }
+    EditablePolicy text = base.text().orElseThrow();
+    Merged last = LAST_MERGED.get();
+    if (last != null && last.mergers().equals(mergers) && last.base().equals(text.yaml())) {
+      return last.result();
+    }
+    ParsedDraft parsed = ParsedDraft.of(OrganisationMerge.applyAll(text, mergers), UploadContext.unknown());
+    ParsedDraft result = isValid(parsed) ? parsed : base;
+    LAST_MERGED.set(new Merged(text.yaml(), mergers, result));
+    return result;
   }
 
   /** Compares two parsed texts; empty while either has errors. */
@@ -55,8 +72,10 @@ public final class DraftComparison {
 
   /** Returns the rules whose wording the draft leaves at odds with their settings. */
   public List<WordingMismatch> mismatches() {
-    return WordingMismatch.between(
-        merged.policy().orElseThrow(), draft.policy().orElseThrow(), text(), sentences());
+    PlainPolicy before = base.policy().orElseThrow();
+    PlainPolicy now = draft.policy().orElseThrow();
+    // A merger can shorten a quorum, so it is not left out here.
+    return WordingMismatch.between(before, now, text(), OrganisationMerge.between(base.text().orElseThrow(), text()).isEmpty() ? sentences() : PolicyChanges.between(before, now).all());
   }
 
   /** Returns one line for each change, riskiest first. */

@@ -84,7 +84,8 @@ final class NationalRules {
   private final Set<String> national;
   private final Map<String, Set<String>> changes = new LinkedHashMap<>();
   private final Map<String, String> places = new HashMap<>();
-  private final Set<String> weakened = new HashSet<>();
+  private final Map<String, Set<String>> settings = new HashMap<>();
+ private final Set<String> weakened = new HashSet<>();
 
   NationalRules(Framework was, EditablePolicy before, Framework is, EditablePolicy after) {
     this.was = was;
@@ -135,7 +136,7 @@ final class NationalRules {
               return new Departure(
                   rule,
                   Objects.requireNonNull(was.rules().get(rule)).says(),
-                  places.getOrDefault(rule, ""),
+                  places.getOrDefault(rule, ""), settings.getOrDefault(rule, Set.of()),
                   List.copyOf(change.getValue()),
                   Optional.ofNullable(reasons.get(rule))
                       .filter(reason -> !reason.equals(old.get(rule)))
@@ -159,7 +160,7 @@ final class NationalRules {
     }
     if (now.isEmpty()) {
       removed.add(outermost);
-      add(rule, outermost, "removed");
+      add(rule, outermost, outermost, "removed");
       return;
     }
     Optional<Rule> current =
@@ -167,7 +168,7 @@ final class NationalRules {
     current
         .map(other -> weakening(Objects.requireNonNull(was.rules().get(rule)), other))
         .orElse(Optional.of("no longer required"))
-        .ifPresent(how -> add(rule, at, how));
+        .ifPresent(how -> add(rule, at, at, how));
     compareKeys(rule, at, before.keys(at), after.keys(now.get()));
   }
 
@@ -236,8 +237,7 @@ final class NationalRules {
       if (RELAXING.contains(key) && !"no".equals(now)) {
         report(rule, path, key.equals("closes") ? "now ends the review" : "applies in fewer cases");
       }
-    } else if (key.equals("who")) {
-      changes(rule, at)
+    } else if (key.equals("who")) { changes(rule, at, path)
           .add(
               where(at)
                   + ": "
@@ -306,12 +306,12 @@ final class NationalRules {
     for (TimeLimit limit : step.limits()) {
       if (national.contains(limit.rule().id().value())) {
         LimitComparison.weakening(limit, now.get())
-            .ifPresent(how -> add(limit.rule().id().value(), at, how));
+            .ifPresent(how -> add(limit.rule().id().value(), at, at + ".limits", how));
       }
     }
     if (national.contains(step.rule().id().value())) {
       compareOrder(review, step, next.get(), now.get())
-          .ifPresent(how -> add(step.rule().id().value(), at, how));
+          .ifPresent(how -> add(step.rule().id().value(), at, at + ".after", how));
     }
   }
 
@@ -342,20 +342,20 @@ final class NationalRules {
 
   private void report(String rule, String path, String how) {
     weakened.add(rule);
-    changes(rule, path)
+    changes(rule, path, path)
         .add(
             FormErrorFormatter.describeLocation(before, path).replaceFirst("\\?$", "")
                 + ": "
                 + how);
   }
 
-  private void add(String rule, String at, String how) {
-    weakened.add(rule);
-    changes(rule, at).add(where(at) + ": " + how);
+  private void add(String rule, String at, String setting, String how) {
+    weakened.add(rule); changes(rule, at, setting).add(where(at) + ": " + how);
   }
 
-  private Set<String> changes(String rule, String at) {
+  private Set<String> changes(String rule, String at, String setting) {
     places.putIfAbsent(rule, at);
+ settings.computeIfAbsent(rule, id -> new HashSet<>()).add(setting);
     return changes.computeIfAbsent(rule, id -> new LinkedHashSet<>());
   }
 

@@ -54,14 +54,13 @@ public record OrganisationMerge(String former, String successor) {
         .toList();
   }
 
-  /** Returns the base version with a draft's mergers applied, so that only other changes differ. */
-  static EditablePolicy applyAll(EditablePolicy base, EditablePolicy draft) {
+  /** Returns the text of a version with these mergers applied. */
+  static String applyAll(EditablePolicy base, List<OrganisationMerge> mergers) {
     EditablePolicy merged = base;
-    for (OrganisationMerge merge : between(base, draft)) {
+    for (OrganisationMerge merge : mergers) {
       merged = EditablePolicy.of(merge.applyTo(merged)).orElseThrow();
     }
-    return merged;
-  }
+    return merged.yaml(); }
 
   /** Returns why the merger is not possible, by field: {@code organisation} or {@code into}. */
   public Map<String, String> validate(EditablePolicy policy) {
@@ -115,7 +114,7 @@ public record OrganisationMerge(String former, String successor) {
             inPolicy("", root, oldName, next.get("name") + " (formerly " + oldName + ")"));
     merged.put(AGENCIES, agencies);
     merged.computeIfPresent("examples", (key, all) -> inExamples(all));
-    return YamlEdits.apply(policy.yaml(), YamlEdits.between("", root, merged));
+    return YamlEdits.applyAll(policy.layout(), YamlEdits.between("", root, merged));
   }
 
   /** Repoints references, and renames the seats that were named after the former agency. */

@@ -189,7 +189,8 @@ class DraftReviewTest {
         .singleElement()
         .asString()
         .contains("merges into Milton Keynes University Hospital");
-    assertThat(DraftQuestions.about(comparison).all()).isEmpty();
+    assertThat(comparison.departures()).isEmpty();
+ assertThat(comparison.mismatches()).extracting(WordingMismatch::rule).containsExactly("MK-C-01");
     assertThat(settle(MK, merged)).noneMatch(question -> question.contains("remove"));
   }
 
