@@ -2,6 +2,7 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -81,6 +82,10 @@ final class ReportingFixture implements AutoCloseable {
 
   static TenantUser user(String partnership, String person) {
     return new TenantUser(new PartnershipId(partnership), new PersonId(person));
+  }
+
+  void advance(Duration time) {
+    millis.addAndGet(time.toMillis());
   }
 
   void addDemoCases(String partnership) {
