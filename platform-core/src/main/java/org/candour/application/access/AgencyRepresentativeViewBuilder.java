@@ -46,7 +46,7 @@ record AgencyRepresentativeViewBuilder(RequestContext request, RequestContext.Op
     Authority authority = authority();
     Predicate<String> mayRespond =
         person -> authority.partnershipWidePost(new PersonId(person)).isEmpty();
-    return toViews(request.caller().framework().agencies().keySet(), true).stream()
+    return toViews(request.caller().framework().knownAgencies(), true).stream()
         .map(
             agency ->
                 new AgencyRepresentatives(

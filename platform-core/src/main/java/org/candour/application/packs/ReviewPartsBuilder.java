@@ -65,7 +65,7 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
   }
 
   private Stream<PackedPart> answered(String step, Rule rule) {
-    List<String> agencies = List.copyOf(of.view().framework().agencies().keySet());
+    List<String> agencies = List.copyOf(of.view().framework().knownAgencies());
     return Engine.paperSources(of.view().history(), of.review(), drawnFrom(step, rule), of.made())
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn

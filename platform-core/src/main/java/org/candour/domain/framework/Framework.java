@@ -203,6 +203,16 @@ public record Framework(
     return agencies.containsKey(id) || register().successorOf(id).isPresent();
   }
 
+  /** Returns the ids of the agencies, each followed by those that have merged into it. */
+  public Set<String> knownAgencies() {
+    Set<String> ids = new LinkedHashSet<>();
+    for (Agency agency : agencies.values()) {
+      ids.add(agency.id());
+      ids.addAll(agency.tookOver().keySet());
+    }
+    return ids;
+  }
+
   Framework withAgencies(Map<String, Agency> parties) {
     return copy(version, inForceFrom, parties);
   }

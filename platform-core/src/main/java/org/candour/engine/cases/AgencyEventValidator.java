@@ -44,7 +44,7 @@ final class AgencyEventValidator {
     if (agenciesNamed.agencies().isEmpty()) {
       result.addViolation(Reason.input("agencies", "Select at least one agency."));
     }
-    Set<String> known = context.framework().agencies().keySet();
+    Set<String> known = context.framework().knownAgencies();
     agenciesNamed.agencies().stream()
         .filter(a -> !known.contains(a))
         .forEach(

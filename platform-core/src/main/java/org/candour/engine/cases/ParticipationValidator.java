@@ -77,7 +77,7 @@ record ParticipationValidator(CaseContext context, CaseFile caseFile, Validation
   }
 
   private boolean requireKnownAgency(String agency) {
-    Set<String> all = context.framework().agencies().keySet();
+    Set<String> all = context.framework().knownAgencies();
     if (!all.contains(agency)) {
       result.addViolation(CaseEventValidator.unknown(agency, "agency", all, "agency"));
     }

@@ -35,7 +35,7 @@ record ArrivalValidator(
           Reason.integrity("person", "That person is already recorded as present.")
               .withRemedy("If they have rejoined, first record when they left."));
     }
-    Set<String> agencies = framework.agencies().keySet();
+    Set<String> agencies = framework.knownAgencies();
     arrived
         .agency()
         .filter(a -> !agencies.contains(a))

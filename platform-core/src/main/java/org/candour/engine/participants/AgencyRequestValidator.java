@@ -42,7 +42,7 @@ public record AgencyRequestValidator(
             agency ->
                 result.addViolation(
                     Reason.input("agencies", "The policy has no agency called “" + agency + "”.")));
-    left.retainAll(framework.agencies().keySet());
+    left.retainAll(framework.knownAgencies());
     status.due().stream()
         .filter(StepDeadline::isOpen)
         .forEach(due -> left.remove(due.responsibleParty().replaceFirst("^agency:", "")));
