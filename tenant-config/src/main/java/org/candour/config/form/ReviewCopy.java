@@ -62,7 +62,7 @@ public final class ReviewCopy {
                         ? all.contains(document)
                         : national.equals(document)))
             .findFirst();
-    String rule = PolicyIdGenerator.rule("LOCAL-00", policy.rules());
+    String rule = PolicyIdGenerator.rule("LR-00", policy.rules());
     Map<String, Object> referral = new LinkedHashMap<>();
     referral.put("rule", rule);
     List<String> facts =
@@ -163,7 +163,7 @@ public final class ReviewCopy {
     private String idFor(String rule) {
       String id =
           ids.computeIfAbsent(
-              rule, old -> PolicyIdGenerator.rule(old.startsWith("NA-") ? "LOCAL-00" : old, taken));
+              rule, old -> PolicyIdGenerator.rule(old.startsWith("NA-") ? "LR-00" : old, taken));
       taken.add(id);
       return id;
     }

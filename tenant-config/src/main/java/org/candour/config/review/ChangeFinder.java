@@ -1,7 +1,5 @@
 package org.candour.config.review;
 
-import org.candour.config.form.SharedRule;
-import org.candour.engine.dryrun.CaseDifference;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -10,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
@@ -18,6 +15,7 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.PolicySectionRemoval;
+import org.candour.config.form.SharedRule;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.prose.PolicyClause;
@@ -29,6 +27,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
+import org.candour.engine.dryrun.CaseDifference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +76,12 @@ final class ChangeFinder {
   /** The lists whose order means something. */
   private static final Set<String> ORDERED = Set.of("stages", "facts", "rotates", "columns");
 
-  private static final Set<CaseDifference.Kind> DATES = Set.of(CaseDifference.Kind.SOONER, CaseDifference.Kind.LATER, CaseDifference.Kind.DATED, CaseDifference.Kind.UNDATED);
+  private static final Set<CaseDifference.Kind> DATES =
+      Set.of(
+          CaseDifference.Kind.SOONER,
+          CaseDifference.Kind.LATER,
+          CaseDifference.Kind.DATED,
+          CaseDifference.Kind.UNDATED);
 
   private final DraftComparison comparison;
   private final EditablePolicy before;
@@ -105,7 +109,9 @@ final class ChangeFinder {
                   + after.breadcrumb("agencies." + merge.successor())
                   + ", with its seats, people and open work",
               Risk.REMOVAL,
-              difference -> difference.kind() == CaseDifference.Kind.OWED_BY_OTHERS && difference.owes().equals(heir)));
+              difference ->
+                  difference.kind() == CaseDifference.Kind.OWED_BY_OTHERS
+                      && difference.owes().equals(heir)));
     }
     compareSection("");
     compareUnattachedRules();
@@ -113,7 +119,10 @@ final class ChangeFinder {
     Set<String> seen = new HashSet<>();
     return found.stream()
         // Wording that only follows its setting is the same change.
-        .filter(change -> !change.text().contains(REWORDED) || !texts.contains(change.text().replace(REWORDED, "")))
+        .filter(
+            change ->
+                !change.text().contains(REWORDED)
+                    || !texts.contains(change.text().replace(REWORDED, "")))
         .filter(change -> seen.add(change.text()))
         .toList();
   }
@@ -121,7 +130,10 @@ final class ChangeFinder {
   /** A form can write the same list in another order, or a sole item as a list. */
   private static boolean isSame(String key, @Nullable Object old, @Nullable Object now) {
     return Objects.equals(old, now)
-        || (old != null && now != null && !ORDERED.contains(key) && Set.copyOf(PolicyTree.items(old)).equals(Set.copyOf(PolicyTree.items(now))));
+        || (old != null
+            && now != null
+            && !ORDERED.contains(key)
+            && Set.copyOf(PolicyTree.items(old)).equals(Set.copyOf(PolicyTree.items(now))));
   }
 
   private void compareSection(String at) {
@@ -439,7 +451,9 @@ final class ChangeFinder {
         risk != Risk.WORDING
             && risk != Risk.ADDITION
             && !at.isEmpty()
-            && departures.stream().flatMap(departure -> departure.settings().stream()).anyMatch(setting -> PolicyTree.within(setting, at));
+            && departures.stream()
+                .flatMap(departure -> departure.settings().stream())
+                .anyMatch(setting -> PolicyTree.within(setting, at));
     Set<List<String>> steps = new HashSet<>();
     for (Framework framework :
         affectsCases
@@ -460,6 +474,9 @@ final class ChangeFinder {
         new Found(
             Sentence.capitalise(text),
             national ? Risk.NATIONAL_RULE : risk,
-            difference -> steps.contains(List.of(difference.review(), difference.step())) && (PolicyTree.isStep(at) || DATES.contains(difference.kind()) == at.endsWith(".limits"))));
+            difference ->
+                steps.contains(List.of(difference.review(), difference.step()))
+                    && (PolicyTree.isStep(at)
+                        || DATES.contains(difference.kind()) == at.endsWith(".limits"))));
   }
 }

@@ -1,8 +1,8 @@
 package org.candour.config.review;
 
-import java.util.Set;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.domain.rule.Reason;
 
@@ -19,12 +19,14 @@ import org.candour.domain.rule.Reason;
 public record Departure(
     String rule,
     String says,
-    String at, Set<String> settings,
+    String at,
+    Set<String> settings,
     List<String> changes,
     Optional<String> reason,
     boolean ownerOnly) {
   public Departure {
-    changes = List.copyOf(changes); settings = Set.copyOf(settings);
+    changes = List.copyOf(changes);
+    settings = Set.copyOf(settings);
   }
 
   /** Returns the refusal for sending the draft with no reason. */

@@ -1,13 +1,13 @@
 package org.candour.config.review;
 
-import org.candour.config.prose.PlainPolicy;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import org.candour.application.casemigration.LiveCaseEffects;
 import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;
+import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.domain.framework.Framework;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,8 @@ public final class DraftComparison {
     if (last != null && last.mergers().equals(mergers) && last.base().equals(text.yaml())) {
       return last.result();
     }
-    ParsedDraft parsed = ParsedDraft.of(OrganisationMerge.applyAll(text, mergers), UploadContext.unknown());
+    ParsedDraft parsed =
+        ParsedDraft.of(OrganisationMerge.applyAll(text, mergers), UploadContext.unknown());
     ParsedDraft result = isValid(parsed) ? parsed : base;
     LAST_MERGED.set(new Merged(text.yaml(), mergers, result));
     return result;
@@ -75,7 +76,13 @@ public final class DraftComparison {
     PlainPolicy before = base.policy().orElseThrow();
     PlainPolicy now = draft.policy().orElseThrow();
     // A merger can shorten a quorum, so it is not left out here.
-    return WordingMismatch.between(before, now, text(), OrganisationMerge.between(base.text().orElseThrow(), text()).isEmpty() ? sentences() : PolicyChanges.between(before, now).all());
+    return WordingMismatch.between(
+        before,
+        now,
+        text(),
+        OrganisationMerge.between(base.text().orElseThrow(), text()).isEmpty()
+            ? sentences()
+            : PolicyChanges.between(before, now).all());
   }
 
   /** Returns one line for each change, riskiest first. */

@@ -85,7 +85,7 @@ final class NationalRules {
   private final Map<String, Set<String>> changes = new LinkedHashMap<>();
   private final Map<String, String> places = new HashMap<>();
   private final Map<String, Set<String>> settings = new HashMap<>();
- private final Set<String> weakened = new HashSet<>();
+  private final Set<String> weakened = new HashSet<>();
 
   NationalRules(Framework was, EditablePolicy before, Framework is, EditablePolicy after) {
     this.was = was;
@@ -136,7 +136,8 @@ final class NationalRules {
               return new Departure(
                   rule,
                   Objects.requireNonNull(was.rules().get(rule)).says(),
-                  places.getOrDefault(rule, ""), settings.getOrDefault(rule, Set.of()),
+                  places.getOrDefault(rule, ""),
+                  settings.getOrDefault(rule, Set.of()),
                   List.copyOf(change.getValue()),
                   Optional.ofNullable(reasons.get(rule))
                       .filter(reason -> !reason.equals(old.get(rule)))
@@ -237,7 +238,8 @@ final class NationalRules {
       if (RELAXING.contains(key) && !"no".equals(now)) {
         report(rule, path, key.equals("closes") ? "now ends the review" : "applies in fewer cases");
       }
-    } else if (key.equals("who")) { changes(rule, at, path)
+    } else if (key.equals("who")) {
+      changes(rule, at, path)
           .add(
               where(at)
                   + ": "
@@ -350,12 +352,13 @@ final class NationalRules {
   }
 
   private void add(String rule, String at, String setting, String how) {
-    weakened.add(rule); changes(rule, at, setting).add(where(at) + ": " + how);
+    weakened.add(rule);
+    changes(rule, at, setting).add(where(at) + ": " + how);
   }
 
   private Set<String> changes(String rule, String at, String setting) {
     places.putIfAbsent(rule, at);
- settings.computeIfAbsent(rule, id -> new HashSet<>()).add(setting);
+    settings.computeIfAbsent(rule, id -> new HashSet<>()).add(setting);
     return changes.computeIfAbsent(rule, id -> new LinkedHashSet<>());
   }
 

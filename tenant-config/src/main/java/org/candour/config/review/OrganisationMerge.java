@@ -60,7 +60,8 @@ public record OrganisationMerge(String former, String successor) {
     for (OrganisationMerge merge : mergers) {
       merged = EditablePolicy.of(merge.applyTo(merged)).orElseThrow();
     }
-    return merged.yaml(); }
+    return merged.yaml();
+  }
 
   /** Returns why the merger is not possible, by field: {@code organisation} or {@code into}. */
   public Map<String, String> validate(EditablePolicy policy) {

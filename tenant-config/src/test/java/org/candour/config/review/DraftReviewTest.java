@@ -190,7 +190,9 @@ class DraftReviewTest {
         .asString()
         .contains("merges into Milton Keynes University Hospital");
     assertThat(comparison.departures()).isEmpty();
- assertThat(comparison.mismatches()).extracting(WordingMismatch::rule).containsExactly("MK-C-01");
+    assertThat(comparison.mismatches())
+        .extracting(WordingMismatch::rule)
+        .containsExactly("MK-C-01");
     assertThat(settle(MK, merged)).noneMatch(question -> question.contains("remove"));
   }
 

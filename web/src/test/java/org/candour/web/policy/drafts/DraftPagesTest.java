@@ -315,7 +315,8 @@ class DraftPagesTest {
                 new Departure(
                     "KE-H-01",
                     "Notify within 5 working days.",
-                    "", Set.of(),
+                    "",
+                    Set.of(),
                     List.of("Notice: 5 → 50 working days"),
                     Optional.empty(),
                     false)),
