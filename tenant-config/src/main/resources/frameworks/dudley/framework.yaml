@@ -2172,7 +2172,6 @@ rules:
     says: An extraordinary meeting may be held by telephone or video only where this is essential to meet the timescales.
     cites: Framework, Setting the date
     level: warn
-  - { rule: DU-Q-01, says: "The Independent Chair reviews the outcome of every SAR rapid review.", cites: "Framework, Referrals", level: inform }
   - { rule: DU-K-08, says: "Immediate safeguarding concerns that an audit finds are shared promptly.", cites: "Framework, Multi Agency Case File Audits", level: inform }
   - { rule: DU-M-02, says: "Papers are shared before the meeting where possible, but may be tabled.", cites: "Framework, Documentation", level: inform }
   - { rule: DU-I-03, says: "The national Panel may accept a rapid review as the completed review.", cites: "Framework, Sharing the outcome", level: inform }
