@@ -2312,6 +2312,96 @@ paths:
         "422": { $ref: "#/components/responses/Refused" }
         "429": { $ref: "#/components/responses/TooOften" }
         default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/audit:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getAudit
+      tags: [matters]
+      summary: Get an audit's questions, subjects, progress and urgent concerns
+      description: An agency sees only its own part. Returns 404 for a case, or a matter that is not an audit.
+      responses:
+        "200":
+          description: The audit.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Audit" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/audit/forms/{agency}/{subject}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+      - { name: agency, in: path, required: true, description: An agency that is asked., schema: { type: string, maxLength: 80 } }
+      - { name: subject, in: path, required: true, description: "A subject's id, or `self` in a self-assessment.", schema: { type: string, maxLength: 80 } }
+    get:
+      operationId: getAuditForm
+      tags: [matters]
+      summary: Get one agency's answers about one subject
+      description: The agency's own people also get its draft, which in a self-assessment starts from last time's answers.
+      responses:
+        "200":
+          description: The form.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/AuditForm" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/audit/spreadsheet:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getAuditSheet
+      tags: [matters]
+      summary: Export an audit's grid, answers and grades as a spreadsheet
+      responses:
+        "200":
+          description: An Excel workbook, as a download.
+          content:
+            "*/*":
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "429": { $ref: "#/components/responses/TooOften" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/audit/entries:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    post:
+      operationId: recordOnAudit
+      tags: [matters]
+      summary: Set up, answer or moderate an audit, or raise an urgent concern
+      description: >
+        `do` selects the operation. Send the audit by requesting the returns of its `step`, which freezes the questions.
+        An agency's last form completes its return. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/AuditEntry" }
+            example: { do: record-audit-subject, name: Sam Example, born: "2015-03-02" }
+      responses:
+        "200":
+          description: The audit.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Audit" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
   /partnerships/{partnership}/matters/{register}/spreadsheet:
     parameters:
       - $ref: "#/components/parameters/partnership"
@@ -11100,6 +11190,13 @@ components:
             - report-signed-off
             - report-section-requested
             - report-figures-frozen
+            - audit-questions-set
+            - audit-subject-recorded
+            - audit-subject-removed
+            - audit-form-sent
+            - audit-moderated
+            - audit-concern-raised
+            - audit-concern-updated
             - draft-circulated
             - draft-commented
             - comment-answered
@@ -11546,6 +11643,123 @@ components:
         text: { type: string }
         accepted: { type: boolean, description: "Absent until the comment is answered." }
         reply: { type: string }
+    Audit:
+      type: object
+      required: [reference, review, step, selfAssessment, sent, lead, grades, questions, subjects, agencies, concerns]
+      additionalProperties: false
+      properties:
+        reference: { type: string }
+        review: { type: string }
+        step: { type: string, description: The step whose returns are the forms. }
+        selfAssessment: { type: boolean }
+        sent: { type: boolean }
+        lead: { type: boolean }
+        grades: { type: array, items: { type: string } }
+        questions: { type: array, items: { $ref: "#/components/schemas/AuditQuestion" } }
+        subjects: { type: array, items: { $ref: "#/components/schemas/AuditSubject" } }
+        agencies: { type: array, items: { $ref: "#/components/schemas/AuditAgency" } }
+        concerns: { type: array, items: { $ref: "#/components/schemas/AuditConcern" } }
+    AuditQuestion:
+      type: object
+      required: [id, text, kind, counts]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        text: { type: string }
+        kind: { type: string, enum: [open, graded, numeric] }
+        counts: { type: array, items: { $ref: "#/components/schemas/AuditGradeCount" } }
+    AuditGradeCount:
+      type: object
+      required: [grade, own, moderated]
+      additionalProperties: false
+      properties:
+        grade: { type: string }
+        own: { type: integer, format: int64 }
+        moderated: { type: integer, format: int64 }
+    AuditSubject:
+      type: object
+      required: [id, label]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        label: { type: string }
+        name: { type: string }
+        born: { type: string, format: date }
+        number: { type: string }
+    AuditAgency:
+      type: object
+      required: [id, name, outstanding, moderated, received]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        name: { type: string }
+        outstanding: { type: boolean }
+        moderated: { type: boolean }
+        received: { type: array, description: The subjects on which it has sent a form., items: { type: string } }
+    AuditConcern:
+      type: object
+      required: [concern, agency, subject, raised, text]
+      additionalProperties: false
+      properties:
+        concern: { type: integer, format: int64 }
+        agency: { type: string }
+        subject: { type: string }
+        raised: { type: string, format: date-time }
+        text: { type: string }
+        sharedWith: { type: string }
+        sharedOn: { type: string, format: date }
+        action: { type: string }
+    AuditForm:
+      type: object
+      required: [agency, subject, draft, answers, moderated, lastTime, lastTimeModerated]
+      additionalProperties: false
+      properties:
+        agency: { type: string }
+        subject: { type: string }
+        sent: { type: string, format: date-time }
+        draft: { type: boolean }
+        answers: { type: array, items: { $ref: "#/components/schemas/AuditAnswer" } }
+        moderated: { type: array, items: { $ref: "#/components/schemas/AuditAnswer" } }
+        lastTime: { type: array, items: { $ref: "#/components/schemas/AuditAnswer" } }
+        lastTimeModerated: { type: array, items: { $ref: "#/components/schemas/AuditAnswer" } }
+    AuditAnswer:
+      type: object
+      required: [question]
+      additionalProperties: false
+      properties:
+        question: { type: string }
+        answer: { type: string, description: "The text, grade or number, or `No information available`." }
+        evidence: { type: string, description: "The evidence for a grade, or the reason for a moderated one." }
+        improvement: { type: string }
+    AuditQuestionEntry:
+      type: object
+      required: [text, kind]
+      additionalProperties: false
+      properties:
+        id: { type: string, maxLength: 200, description: "Give it to reword a question, so that answers still carry forward." }
+        text: { type: string, maxLength: 1000 }
+        kind: { type: string, enum: [open, graded, numeric] }
+    AuditEntry:
+      type: object
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [set-audit-questions, copy-audit-questions, record-audit-subject, remove-audit-subject, save-audit-form, send-audit-form, moderate-audit-form, raise-audit-concern, update-audit-concern] }
+        questions: { type: array, items: { $ref: "#/components/schemas/AuditQuestionEntry" } }
+        grades: { type: array, items: { type: string } }
+        from: { type: string, maxLength: 200, description: "The reference of the audit to copy." }
+        subject: { type: string, maxLength: 200, description: "Omit it to add a subject, and in a self-assessment." }
+        name: { type: string, maxLength: 200, description: "The name of the subject." }
+        born: { type: string, format: date }
+        number: { type: string, maxLength: 200, description: "An NHS or record number." }
+        agency: { type: string, maxLength: 200, description: "The agency whose form or concern it is." }
+        answers: { type: array, description: Questions that are not listed keep their answers., items: { $ref: "#/components/schemas/AuditAnswer" } }
+        restUnavailable: { type: boolean, description: "Answers each blank question with `No information available`." }
+        text: { type: string, maxLength: 20000, description: "The concern." }
+        concern: { type: integer, format: int64 }
+        sharedWith: { type: string, maxLength: 200, description: "Who was told of the concern. Needs `sharedOn`." }
+        sharedOn: { type: string, format: date }
+        action: { type: string, maxLength: 20000, description: "What the lead did, which closes the concern." }
     ReviewDocumentEntry:
       type: object
       required: [do]

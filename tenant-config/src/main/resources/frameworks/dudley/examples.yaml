@@ -1349,3 +1349,40 @@ examples:
     given: [{ at: 2026-03-02, by: partnership-chair, refer: decision-audit }]
     when: { by: partnership-chair, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  several-subjects:
+    name: An audit of several children is sent with one deadline
+    rules: [DU-T-01, DU-T-08]
+    review: multi-agency-audit
+    given:
+      - { at: 2026-03-02, refer: multi-agency-audit, answers: { audit-of: child, deadline: 2026-06-30 } }
+      - { add: [subject, subject, subject, subject] }
+      - { involve: [housing, education] }
+    when: { do: sent }
+    then: { due: { DU-T-01: 2026-06-30 }, steps: { returns: open, concerns: not asked, learning-event: open, audit-report: waits } }
+
+  several-subjects-returns:
+    name: An agency's return is complete when it has answered for every subject
+    rules: [DU-T-03, DU-T-08, DU-T-09]
+    from: several-subjects
+    rows:
+      - { when: { by: housing, do: returns }, then: { steps: { returns: open } } }
+      - { when: { add: urgent concern }, then: { steps: { concerns: open }, due: { DU-T-09: 2026-03-02 } } }
+
+  several-subjects-event:
+    name: The learning event records what it concluded
+    rules: [DU-T-10]
+    from: several-subjects
+    rows:
+      - { when: { do: learning-event }, then: { steps: { audit-report: open } } }
+      - { when: { do: learning-event, without: event-conclusions }, then: { refused: [DU-T-10] } }
+
+  several-subjects-report:
+    name: One report, with findings and a proposed plan, is ratified once
+    rules: [DU-T-11]
+    from: several-subjects
+    given: [{ do: learning-event }]
+    rows:
+      - { when: { do: audit-report }, then: { steps: { ratified-for-a-child: open, ratified-for-an-adult: not asked, plan-agreed: open } } }
+      - { when: { do: audit-report, without: main-findings }, then: { refused: [DU-T-11] } }
+      - { when: { do: audit-report, without: audit-report-document }, then: { refused: [DU-T-11] } }

@@ -20,6 +20,7 @@ changes: >-
   No reviewer is commissioned before the national Panel responds. A delayed review needs reasons and monthly updates.
   Agencies can give notice of a single-agency review.
   A date of becoming aware cannot be before the incident.
+  A multi-agency audit can cover several children or adults, with one learning event, report and action plan.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
@@ -1871,6 +1872,165 @@ reviews:
         rule: DU-G-11
         set by case: The framework does not set a deadline.
 
+  multi-agency-audit:
+    name: Multi-agency audit
+    concept: audit
+    rule: DU-G-11
+    matter: yes
+    reference prefix: MAA
+    register: Multi-agency audits
+    columns: [audit-of, deadline]
+    next agenda: [ratified-for-a-child, ratified-for-an-adult, plan-agreed]
+    referral:
+      rule: DU-T-01
+      by: quality-assurance-chair
+      asks:
+        audit-of: { rule: DU-A-06 }
+        scope: { name: What is the scope of the audit?, takes: text, personal: no, rule: DU-T-01 }
+        timescale: { name: What period does the audit cover?, takes: text, personal: no, rule: DU-T-01 }
+        deadline: { name: When must the audit be completed?, takes: date, personal: no, rule: DU-T-01 }
+    audit:
+      of: case files
+      answered at: returns
+      rule: DU-T-03
+      also carries: [DU-T-02, DU-T-04]
+      grades: [Outstanding, Good, Requires improvement, Inadequate]
+      questions:
+        risk: { name: "How were the risks and needs identified, and how quickly did your agency respond?" }
+        voice: { name: "How was the child or adult seen and heard, and what changed as a result?" }
+        together: { name: How did your agency share information and plan with others? }
+        oversight: { name: What oversight and supervision do the records show? }
+        contacts: { name: How many times did your agency see them in the period?, answered with: number }
+        impact: { name: What evidence is there that your work improved outcomes for them?, rule: DU-T-07 }
+        overall: { name: "Overall, how good was your agency's practice?", answered with: grade }
+    steps:
+      sent: { duty: Audit tool sent to the agencies, task: Set up and send the audit, done: Audit tool sent to agencies, who: business-manager, requests: returns, rule: DU-T-03 }
+      returns:
+        duty: Audit forms returned
+        task: Send your agency's audit forms
+        done: Audit forms received
+        who: each involved agency
+        phase: Agency returns
+        after: [sent]
+        needed until: plan-agreed
+        rule: DU-T-06
+        also carries: [DU-T-05, DU-T-08]
+        limits: [{ rule: DU-T-01, by: { answer: deadline } }]
+      concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: business-manager, for each: urgent concern, even when closed: yes, rule: DU-T-09, set by case: Each concern is due on the day it is raised. }
+      learning-event:
+        duty: Learning event held
+        task: Hold the learning event
+        done: Learning event held
+        who: business-manager
+        after: [sent]
+        rule: DU-T-10
+        says: The learning event considers the findings of the audit.
+        cites: Framework, Learning Event
+        level: refuse
+        asks:
+          event-attendance: { name: Which agencies attended?, takes: text, rule: DU-T-10 }
+          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: DU-T-10 }
+      audit-report:
+        duty: Audit report sent to the sub group and the agencies
+        task: Write and send the audit report
+        done: Audit report sent
+        who: business-manager
+        phase: Report
+        after: [learning-event]
+        makes: actions
+        rule: DU-T-11
+        also carries: [DU-N-04]
+        tells: [quality-assurance-group, each involved agency]
+        asks:
+          audit-report-document: { name: Audit report, takes: document, rule: DU-T-11, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
+          main-findings: { name: What are the main findings?, takes: text, rule: DU-T-11 }
+          good-practice-found: { rule: DU-O-05 }
+      practice-acknowledged:
+        duty: Good practice acknowledged
+        task: Acknowledge the good practice
+        done: Good practice acknowledged
+        who: business-manager
+        when: { fact: good-practice-found, if not known: no }
+        after: [audit-report]
+        rule: DU-O-05
+        tells: [Senior Management Team]
+        asks: { practice-praised: { name: What practice is being acknowledged?, takes: text, rule: DU-O-05 } }
+      ratified-for-a-child:
+        decision: Findings on children's cases ratified
+        task: Ratify the findings of the children's audit
+        done: Findings of the children's audit ratified
+        who: childrens-group
+        when: { fact: audit-of, is: child }
+        after: [audit-report]
+        rule: DU-A-06
+        options: { ratified: Ratified, sent-back: { name: Sent back for changes, reopens: [audit-report] } }
+        if they disagree: not set
+        asks:
+          audit-report-document: { name: Audit report, takes: document, rule: DU-A-06, signs off: audit-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: DU-A-06 }
+      ratified-for-an-adult:
+        decision: Findings on adults' cases ratified
+        task: Ratify the findings of the adults' audit
+        done: Findings of the adults' audit ratified
+        who: adults-board
+        when: { fact: audit-of, is: adult }
+        after: [audit-report]
+        rule: DU-A-06
+        options: { ratified: Ratified, sent-back: { name: Sent back for changes, reopens: [audit-report] } }
+        if they disagree: not set
+        asks:
+          audit-report-document: { name: Audit report, takes: document, rule: DU-A-06, signs off: audit-report }
+          changes-needed: { name: What needs to change?, takes: text, for: sent-back, rule: DU-A-06 }
+      executive-told:
+        duty: Findings shared with the Executive
+        task: Share the findings with the Executive
+        done: Findings shared with the Executive
+        who: business-manager
+        after: [ratified-for-a-child, ratified-for-an-adult]
+        rule: DU-I-10
+        tells: dspp-executive
+      plan-agreed:
+        decision: Action plan agreed
+        task: Agree the action plan
+        done: Action plan agreed
+        who: quality-assurance-group
+        makes: actions
+        after: [audit-report]
+        rule: DU-I-11
+        options: { agreed: Agreed }
+        if they disagree: not set
+      plan-begun:
+        duty: Action plan sent to sub group leads
+        task: Send the action plan to sub group leads
+        done: Action plan sent to sub group leads
+        who: business-manager
+        after: [plan-agreed]
+        rule: DU-I-11
+        tells: the leads of the sub groups
+      plan-monitored:
+        duty: Progress on the action plan reported
+        task: Report progress on the action plan
+        done: Progress on the action plan reported
+        who: business-manager
+        after: [plan-begun]
+        rule: DU-N-02
+        also carries: [DU-N-03]
+        tells: [quality-assurance-chair, the group or board that ratified the findings]
+        reports on actions: yes
+        limits: [{ every: 3 months, of: plan-begun }]
+      impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
+      recommendation-reconsidered: { decision: Response to unchanged practice, task: Reconsider a recommendation that has not changed practice, done: Response to unchanged practice, who: quality-assurance-group, rule: DU-O-11, for each: unchanged result, even when closed: yes, options: { further-action: Further action is needed, no-further-action: No further action }, if they disagree: not set, asks: { response-reasons: { name: "What was decided, and why?", takes: text, rule: DU-O-11 } } }
+      on-website:
+        duty: Learning added to the partnership's website
+        task: Add the learning to the website
+        done: Learning added to the website
+        who: business-manager
+        after: [executive-told]
+        publishes:
+          as: bulletin
+          rule: DU-O-04
+        rule: DU-G-11
+
   course-follow-up:
     name: Training course follow-up
     concept: training evaluation
@@ -2188,6 +2348,8 @@ rules:
   - { rule: DU-N-06, says: "Learning is turned into actions that bring lasting improvement.", cites: "Framework, Aims", level: inform }
   - { rule: DU-O-10, says: "Dudley has systems to share the learning from Safeguarding Adult Reviews.", cites: "Framework, Adult Legislation", level: inform }
   - { rule: DU-P-04, says: "Partners may also publish a report on their own websites.", cites: "Framework, Learning", level: inform }
+  - { rule: DU-T-02, says: "All partners use one audit tool. For children, it follows the key elements of Ofsted's inspection audit framework.", cites: "Framework, Multi Agency Case File Audits", level: inform, assumed: "The framework does not include the tool. The suggested questions and grades follow Ofsted's themes, and the lead can change them before an audit is sent." }
+  - { rule: DU-T-08, says: "All agencies contribute to multi-agency audits.", cites: "Framework, Multi Agency Case File Audits", level: remind }
   - { rule: DU-T-04, says: "Each agency answers from its own perspective, using only its own records.", cites: "Framework, Multi Agency Case File Audits", level: inform }
   - { rule: DU-U-01, says: "The framework was approved on 23 February 2021 and was due for review in April 2021.", cites: "Framework, Version Control", level: inform }
   - { rule: DU-U-02, says: "The priorities for 2020 to 2022 are neglect, preventing harm and exploitation, each across the life course.", cites: "Framework, Priorities", level: inform }

@@ -2566,3 +2566,21 @@ examples:
     given: [{ at: 2026-03-02, by: safeguarding-scrutineer, refer: thematic-scrutiny }]
     when: { by: safeguarding-scrutineer, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  audit-programme:
+    name: An audit has a lead and a date, and is sent once the Assurance Group has agreed it
+    rules: [MK-T-01]
+    review: multi-agency-audit
+    rows:
+      - { when: { at: 2026-03-02, refer: multi-agency-audit }, then: { steps: { programme: open, sent: waits } } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: audit-lead }, then: { refused: [MK-T-01] } }
+
+  self-assessments-moderated:
+    name: The findings of the Section 11 audit follow the last self-assessment, or the end of moderation
+    rules: [MK-T-02]
+    review: section-11-audit
+    given: [{ at: 2026-03-02, refer: section-11-audit, answers: { assessments-due: 2026-06-30 } }, { involve: [probation] }, { do: sent }]
+    rows:
+      - { then: { steps: { audit-findings: waits }, due: { MK-T-02: 2026-06-30 } } }
+      - { when: { by: probation, do: self-assessments }, then: { steps: { audit-findings: open } } }
+      - { when: { do: moderated }, then: { steps: { audit-findings: open } } }

@@ -18,6 +18,7 @@ changes: >-
   The panel may stop short of a review of a rough sleeper's death if it gives a reason. Members of working groups need named deputies.
   Three more relevant agencies are added. An agency whose own review meets a threshold is asked to refer the case.
   A date of becoming aware cannot be before the incident.
+  Multi-agency audits are added. The Section 11 audit has graded standards, which are moderated.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
@@ -3339,6 +3340,78 @@ reviews:
         if they disagree: not set
         asks: { local-learning-text: { name: Local learning, takes: text, for: applies, rule: MK-O-04 } }
 
+  multi-agency-audit:
+    name: Multi-agency audit
+    concept: audit
+    rule: MK-T-01
+    says: The Assurance Group agrees and co-ordinates a programme of assurance activities, such as audits.
+    cites: Handbook, Assurance terms of reference
+    level: refuse
+    assumed: The handbook does not describe an audit. Each has one learning event, report and action plan, and starts with suggested questions and grades.
+    matter: yes
+    reference prefix: MAA
+    register: Multi-agency audits
+    columns: [audit-lead, deadline]
+    next agenda: [programme, findings-agreed]
+    referral:
+      rule: MK-T-01
+      by: chair of assurance
+      asks:
+        audit-lead: { name: Lead officer, hint: "Urgent concerns go to the chair of the Assurance Group and the business unit.", takes: person, rule: MK-T-01 }
+        scope: { name: What is the scope of the audit?, takes: text, personal: no, rule: MK-T-01 }
+        timescale: { name: What period does the audit cover?, takes: text, personal: no, rule: MK-T-01 }
+        deadline: { name: When must the audit be completed?, takes: date, personal: no, rule: MK-T-01 }
+    audit:
+      of: case files
+      answered at: returns
+      grades: [Outstanding, Good, Requires improvement, Inadequate]
+      questions:
+        risk: { name: "How were the risks and needs identified, and how quickly did your agency respond?" }
+        voice: { name: "How was the child or adult seen and heard, and what changed as a result?" }
+        together: { name: How did your agency share information and plan with others? }
+        oversight: { name: What oversight and supervision do the records show? }
+        contacts: { name: How many times did your agency see them in the period?, answered with: number }
+        impact: { name: What evidence is there that your work improved outcomes for them? }
+        overall: { name: "Overall, how good was your agency's practice?", answered with: grade }
+    steps:
+      programme: { decision: Place in the audit programme, task: Agree the audit, done: Decision on the audit recorded, who: assurance, phase: Proposed, rule: MK-T-01, options: { agreed: Agreed, declined: { name: Not agreed, closes: yes } }, if they disagree: not set }
+      sent: { duty: Audit sent to the agencies, task: Set up and send the audit, done: Audit sent to the agencies, who: mk-together-team, after: [{ programme: agreed }], requests: returns, rule: MK-T-01 }
+      returns: { duty: Audit forms returned, task: Send your agency's audit forms, done: Audit forms received, who: each involved agency, phase: Agency returns, after: [sent], needed until: findings-agreed, rule: MK-T-01, by: { answer: deadline } }
+      concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: mk-together-team, for each: urgent concern, even when closed: yes, rule: MK-T-01, set by case: Each concern is due on the day it is raised. }
+      learning-event:
+        duty: Learning event held
+        task: Hold the learning event
+        done: Learning event held
+        who: mk-together-team
+        after: [sent]
+        rule: MK-T-01
+        asks:
+          event-attendance: { name: Which agencies attended?, takes: text, rule: MK-T-01 }
+          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: MK-T-01 }
+      audit-report:
+        duty: Audit report written
+        task: Write the audit report
+        done: Audit report written
+        who: mk-together-team
+        phase: Report
+        after: [learning-event]
+        makes: actions
+        rule: MK-T-01
+        asks:
+          audit-report-document: { name: Audit report, takes: document, rule: MK-T-01, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
+          main-findings: { name: What are the main findings?, takes: text, rule: MK-T-01 }
+      findings-agreed:
+        decision: Findings and action plan agreed
+        task: Agree the findings and action plan
+        done: Decision on the findings recorded
+        who: assurance
+        after: [audit-report]
+        rule: MK-T-01
+        options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [audit-report] } }
+        if they disagree: not set
+        asks: { audit-report-document: { name: Audit report, takes: document, rule: MK-T-01, signs off: audit-report } }
+      plan-monitored: { duty: Progress on the action plan reported, task: Report progress on the action plan, done: Progress on the action plan reported, who: mk-together-team, phase: Actions, after: [{ findings-agreed: agreed }], reports on actions: yes, rule: MK-T-01 }
+
   section-11-audit:
     name: Section 11 audit
     concept: audit
@@ -3352,9 +3425,26 @@ reviews:
       rule: MK-T-02
       by: delivery
       asks:
-        audit-standards: { name: Standards to assess against, takes: text, rule: MK-T-02 }
+        audit-standards: { name: Scope and guidance for organisations, takes: text }
         assessments-due: { name: Self-assessments due, takes: date, personal: no, rule: MK-T-02 }
+    audit:
+      of: organisations
+      answered at: self-assessments
+      grades: [Not met, Partly met, Mostly met, Fully met]
+      questions:
+        leadership: { name: A senior leader is answerable for safeguarding children and promotes it., answered with: grade }
+        responsibilities: { name: Staff can find a clear statement of what the organisation must do for children., answered with: grade }
+        accountability: { name: "Staff know who to go to with a concern, how to escalate it and how to blow the whistle.", answered with: grade }
+        listening: { name: The views of children and families shape the service., answered with: grade }
+        training: { name: Staff have the safeguarding training and supervision that their roles need., answered with: grade }
+        recruitment: { name: "Recruitment is safe, and allegations against staff are handled properly.", answered with: grade }
+        partnership: { name: The organisation works with other agencies to protect children., answered with: grade }
+        information: { name: Staff know when and how to share information., answered with: grade }
+        trained: { name: What percentage of staff are up to date with safeguarding training?, answered with: number }
     steps:
+      sent: { duty: Self-assessment sent to the organisations, task: Set up and send the self-assessment, done: Self-assessment sent, who: mk-together-team, requests: self-assessments, needed until: audit-findings, rule: MK-T-02 }
+      concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: mk-together-team, for each: urgent concern, even when closed: yes, rule: MK-T-02, set by case: Each concern is due on the day it is raised. }
+      moderated: { duty: Moderation finished, task: Finish moderating the self-assessments, done: Moderation finished, who: mk-together-team, after: [sent], needed until: audit-findings, rule: MK-T-02 }
       self-assessments:
         duty: Self-assessment returned
         task: Send your agency's self-assessment
@@ -3362,13 +3452,14 @@ reviews:
         who: each involved agency
         rule: MK-T-02
         by: { answer: assessments-due }
-        asks: { self-assessment: { name: How does your agency meet each standard?, takes: text, rule: MK-T-02 } }
+        needed until: audit-findings
+        asks: { self-assessment: { name: How does your agency meet each standard?, takes: text } }
       audit-findings:
         decision: Findings of the audit
         task: Agree the findings
         done: Decision on the findings recorded
         who: delivery
-        after: [self-assessments]
+        after one of: [self-assessments, moderated]
         rule: MK-T-02
         options: { agreed: Agreed, repeat: { name: Ask the agencies again, reopens: self-assessments } }
         if they disagree: not set

@@ -716,3 +716,11 @@ examples:
     given: [{ at: 2026-03-02, by: board-chair, refer: decision-audit }]
     when: { by: board-chair, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  audit-for-good-outcomes:
+    name: An audit of several cases says why they were chosen
+    rules: [ST-T-01]
+    review: multi-agency-audit
+    rows:
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, answers: { chosen-for: good-outcomes } }, then: { steps: { sent: open, returns: waits } } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: chosen-for }, then: { refused: [ST-T-01] } }

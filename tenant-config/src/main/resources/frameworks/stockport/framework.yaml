@@ -15,6 +15,7 @@ changes: >-
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
   A consideration panel meets if the Head of Safeguarding chaired the first panel. A Serious Case Review follows if the national panel
   overturns a decision. Cases are due at the next panel, and chronologies on the date that was circulated.
+  Audits of several cases are added.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
@@ -1233,6 +1234,77 @@ reviews:
     register: Scrutiny diary
     scrutiny diary: yes
     referral: { rule: ST-Q-01, by: board-chair }
+
+  multi-agency-audit:
+    name: Multi-agency audit
+    concept: audit
+    rule: ST-T-01
+    says: An audit of several cases can be chosen for their good outcomes, to learn what practice leads to them.
+    cites: Policy, Introduction
+    level: refuse
+    assumed: The policy does not describe an audit. Each has one learning event, report and action plan, which the Audit and Monitoring Sub Group agrees, and starts with suggested questions and grades.
+    matter: yes
+    reference prefix: MAA
+    register: Multi-agency audits
+    columns: [chosen-for, deadline]
+    next agenda: [findings-agreed]
+    referral:
+      rule: ST-T-01
+      by: performance-manager
+      asks:
+        chosen-for: { name: Why were the cases chosen?, one of: { good-outcomes: Good outcomes, concerns: Concerns about practice, sample: A routine sample }, personal: no, rule: ST-T-01 }
+        scope: { name: What is the scope of the audit?, takes: text, personal: no, rule: ST-T-01 }
+        timescale: { name: What period does the audit cover?, takes: text, personal: no, rule: ST-T-01 }
+        deadline: { name: When must the audit be completed?, takes: date, personal: no, rule: ST-T-01 }
+    audit:
+      of: case files
+      answered at: returns
+      grades: [Outstanding, Good, Requires improvement, Inadequate]
+      questions:
+        risk: { name: "How were the risks and needs identified, and how quickly did your agency respond?" }
+        voice: { name: "How was the child seen and heard, and what changed as a result?" }
+        together: { name: How did your agency share information and plan with others? }
+        oversight: { name: What oversight and supervision do the records show? }
+        contacts: { name: How many times did your agency see them in the period?, answered with: number }
+        impact: { name: What evidence is there that your work improved outcomes for them? }
+        overall: { name: "Overall, how good was your agency's practice?", answered with: grade }
+    steps:
+      sent: { duty: Audit sent to the agencies, task: Set up and send the audit, done: Audit sent to the agencies, who: performance-manager, requests: returns, rule: ST-T-01 }
+      returns: { duty: Audit forms returned, task: Send your agency's audit forms, done: Audit forms received, who: each involved agency, phase: Agency returns, after: [sent], needed until: findings-agreed, rule: ST-T-01, by: { answer: deadline } }
+      concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: performance-manager, for each: urgent concern, even when closed: yes, rule: ST-T-01, set by case: Each concern is due on the day it is raised. }
+      learning-event:
+        duty: Learning event held
+        task: Hold the learning event
+        done: Learning event held
+        who: performance-manager
+        after: [sent]
+        rule: ST-T-01
+        asks:
+          event-attendance: { name: Which agencies attended?, takes: text, rule: ST-T-01 }
+          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: ST-T-01 }
+      audit-report:
+        duty: Audit report written
+        task: Write the audit report
+        done: Audit report written
+        who: performance-manager
+        phase: Report
+        after: [learning-event]
+        makes: actions
+        rule: ST-T-01
+        asks:
+          audit-report-document: { name: Audit report, takes: document, rule: ST-T-01, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
+          main-findings: { name: What are the main findings?, takes: text, rule: ST-T-01 }
+      findings-agreed:
+        decision: Findings and action plan agreed
+        task: Agree the findings and action plan
+        done: Decision on the findings recorded
+        who: audit-and-monitoring
+        after: [audit-report]
+        rule: ST-T-01
+        options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [audit-report] } }
+        if they disagree: not set
+        asks: { audit-report-document: { name: Audit report, takes: document, rule: ST-T-01, signs off: audit-report } }
+      plan-monitored: { duty: Progress on the action plan reported, task: Report progress on the action plan, done: Progress on the action plan reported, who: performance-manager, phase: Actions, after: [{ findings-agreed: agreed }], reports on actions: yes, rule: ST-T-01 }
 
   board-action-log:
     name: Board action log

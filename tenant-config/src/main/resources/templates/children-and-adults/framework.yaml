@@ -1281,6 +1281,121 @@ reviews:
     scrutiny diary: yes
     referral: { rule: NA-C-32, by: independent-scrutineer }
 
+  multi-agency-audit:
+    name: Multi-agency audit
+    concept: audit
+    rule: NA-C-31
+    matter: yes
+    reference prefix: MAA
+    register: Multi-agency audits
+    columns: [deadline]
+    next agenda: [findings-agreed]
+    referral:
+      rule: NA-C-31
+      by: business-manager
+      asks:
+        scope: { name: What is the scope of the audit?, takes: text, personal: no, rule: NA-C-31 }
+        timescale: { name: What period does the audit cover?, takes: text, personal: no, rule: NA-C-31 }
+        deadline: { name: When must the audit be completed?, takes: date, personal: no, rule: NA-C-31 }
+    audit:
+      of: case files
+      answered at: returns
+      grades: [Outstanding, Good, Requires improvement, Inadequate]
+      questions:
+        risk: { name: "How were the risks and needs identified, and how quickly did your agency respond?" }
+        voice: { name: "How was the child or adult seen and heard, and what changed as a result?" }
+        together: { name: How did your agency share information and plan with others? }
+        oversight: { name: What oversight and supervision do the records show? }
+        contacts: { name: How many times did your agency see them in the period?, answered with: number }
+        impact: { name: What evidence is there that your work improved outcomes for them? }
+        overall: { name: "Overall, how good was your agency's practice?", answered with: grade }
+    steps:
+      sent: { duty: Audit sent to the agencies, task: Set up and send the audit, done: Audit sent to the agencies, who: business-manager, requests: returns, rule: NA-C-31 }
+      returns: { duty: Audit forms returned, task: Send your agency's audit forms, done: Audit forms received, who: each involved agency, phase: Agency returns, after: [sent], needed until: findings-agreed, rule: NA-C-31, by: { answer: deadline } }
+      concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: business-manager, for each: urgent concern, even when closed: yes, rule: NA-C-31, set by case: Each concern is due on the day it is raised. }
+      learning-event:
+        duty: Learning event held
+        task: Hold the learning event
+        done: Learning event held
+        who: business-manager
+        after: [sent]
+        rule: NA-C-31
+        asks:
+          event-attendance: { name: Which agencies attended?, takes: text, rule: NA-C-31 }
+          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: NA-C-31 }
+      audit-report:
+        duty: Audit report written
+        task: Write the audit report
+        done: Audit report written
+        who: business-manager
+        phase: Report
+        after: [learning-event]
+        makes: actions
+        rule: NA-C-31
+        asks:
+          audit-report-document: { name: Audit report, takes: document, rule: NA-C-31, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
+          main-findings: { name: What are the main findings?, takes: text, rule: NA-C-31 }
+      findings-agreed:
+        decision: Findings and action plan agreed
+        task: Agree the findings and action plan
+        done: Decision on the findings recorded
+        who: safeguarding-partners
+        after: [audit-report]
+        rule: NA-C-31
+        options: { agreed: Agreed, sent-back: { name: Sent back for changes, reopens: [audit-report] } }
+        if they disagree: not set
+        asks: { audit-report-document: { name: Audit report, takes: document, rule: NA-C-31, signs off: audit-report } }
+      plan-monitored: { duty: Progress on the action plan reported, task: Report progress on the action plan, done: Progress on the action plan reported, who: business-manager, phase: Actions, after: [{ findings-agreed: agreed }], reports on actions: yes, rule: NA-C-31 }
+
+  section-11-audit:
+    name: Section 11 audit
+    concept: audit
+    rule: NA-S-03
+    says: The relevant agencies that the local arrangements name must act in accordance with them.
+    cites: "Children Act, section 16G"
+    level: remind
+    assumed: The partners check this with a self-assessment against the section 11 duty. The law sets no standards, grades or interval, so these are suggestions.
+    matter: yes
+    reference prefix: AUDIT
+    register: Section 11 audits
+    columns: [assessments-due]
+    next agenda: [audit-findings]
+    referral:
+      rule: NA-S-03
+      by: business-manager
+      asks:
+        audit-standards: { name: Scope and guidance for organisations, takes: text }
+        assessments-due: { name: Self-assessments due, takes: date, personal: no, rule: NA-S-03 }
+    audit:
+      of: organisations
+      answered at: self-assessments
+      grades: [Not met, Partly met, Mostly met, Fully met]
+      questions:
+        leadership: { name: A senior leader is answerable for safeguarding children and promotes it., answered with: grade }
+        responsibilities: { name: Staff can find a clear statement of what the organisation must do for children., answered with: grade }
+        accountability: { name: "Staff know who to go to with a concern, how to escalate it and how to blow the whistle.", answered with: grade }
+        listening: { name: The views of children and families shape the service., answered with: grade }
+        training: { name: Staff have the safeguarding training and supervision that their roles need., answered with: grade }
+        recruitment: { name: "Recruitment is safe, and allegations against staff are handled properly.", answered with: grade }
+        partnership: { name: The organisation works with other agencies to protect children., answered with: grade }
+        information: { name: Staff know when and how to share information., answered with: grade }
+        trained: { name: What percentage of staff are up to date with safeguarding training?, answered with: number }
+    steps:
+      sent: { duty: Self-assessment sent to the organisations, task: Set up and send the self-assessment, done: Self-assessment sent, who: business-manager, requests: self-assessments, needed until: audit-findings, rule: NA-S-03 }
+      concerns: { duty: Urgent concerns followed up, task: Follow up an urgent concern, done: Urgent concerns followed up, who: business-manager, for each: urgent concern, even when closed: yes, rule: NA-S-03, set by case: Each concern is due on the day it is raised. }
+      moderated: { duty: Moderation finished, task: Finish moderating the self-assessments, done: Moderation finished, who: business-manager, after: [sent], needed until: audit-findings, rule: NA-S-03 }
+      self-assessments: { duty: Self-assessment returned, task: Send your agency's self-assessment, done: Self-assessment returned, who: each involved agency, after: [sent], needed until: audit-findings, rule: NA-S-03, by: { answer: assessments-due } }
+      audit-findings:
+        decision: Findings of the audit
+        task: Agree the findings
+        done: Decision on the findings recorded
+        who: safeguarding-partners
+        after: [moderated]
+        rule: NA-S-03
+        options: { agreed: Agreed, repeat: { name: Moderate again, reopens: moderated } }
+        if they disagree: not set
+        asks: { audit-conclusions: { name: Findings, takes: text, for: agreed, rule: NA-S-03 } }
+
   board-action-log:
     name: Board action log
     concept: meeting actions

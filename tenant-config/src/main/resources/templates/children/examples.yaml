@@ -138,3 +138,19 @@ examples:
     given: [{ at: 2026-03-02, by: independent-scrutineer, refer: decision-audit }]
     when: { by: independent-scrutineer, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  audit-forms:
+    name: An agency's return in an audit is its forms
+    rules: [NA-C-31]
+    review: multi-agency-audit
+    given: [{ at: 2026-09-07, refer: multi-agency-audit, answers: { deadline: 2026-10-30 } }, { involve: [hospitals] }, { do: sent }]
+    rows:
+      - { when: { by: hospitals, do: returns }, then: { steps: { returns: met, learning-event: open } } }
+
+  self-assessment-moderated:
+    name: The findings of a section 11 audit wait for moderation, not for every organisation
+    rules: [NA-S-03]
+    review: section-11-audit
+    given: [{ at: 2026-09-07, refer: section-11-audit, answers: { assessments-due: 2026-10-30 } }, { involve: [hospitals, education] }, { do: sent }, { by: hospitals, do: self-assessments }]
+    when: { do: moderated }
+    then: { steps: { audit-findings: open }, due: { NA-S-03: 2026-10-30 } }

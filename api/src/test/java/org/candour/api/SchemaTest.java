@@ -1,5 +1,9 @@
 package org.candour.api;
 
+import org.candour.api.audit.AuditFormResponse;
+import org.candour.api.audit.AuditResponse;
+import org.candour.application.audit.AuditView;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -256,7 +260,15 @@ class SchemaTest {
           Map.entry("Sample", SampleResponse.class),
           Map.entry("SampleCase", SampleResponse.Case.class),
           Map.entry("SampleAgain", SampleResponse.Again.class),
-          Map.entry("Colleague", ReturnResponse.ColleagueResponse.class),
+          Map.entry("Audit", AuditResponse.class),
+Map.entry("AuditQuestion", AuditResponse.Asked.class),
+Map.entry("AuditGradeCount", AuditView.GradeCount.class),
+Map.entry("AuditSubject", AuditResponse.Subject.class),
+Map.entry("AuditAgency", AuditResponse.Party.class),
+Map.entry("AuditConcern", AuditResponse.Concern.class),
+Map.entry("AuditForm", AuditFormResponse.class),
+Map.entry("AuditAnswer", AuditFormResponse.Line.class),
+Map.entry("Colleague", ReturnResponse.ColleagueResponse.class),
           Map.entry("ManagersWord", ReturnResponse.ApprovalRequestResponse.class),
           Map.entry("Work", WorkListResponse.class),
           Map.entry("Home", HomeResponse.class),

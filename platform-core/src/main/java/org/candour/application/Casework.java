@@ -1,5 +1,7 @@
 package org.candour.application;
 
+import org.candour.application.audit.AuditService;
+
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -226,7 +228,11 @@ public class Casework {
     return new DocumentService(runner, queries, attachments);
   }
 
-  public ReportService reports() {
+  public AuditService audits() {
+ return new AuditService(runner, queries);
+ }
+
+ public ReportService reports() {
     return new ReportService(runner, queries);
   }
 

@@ -1,5 +1,7 @@
 package org.candour.application;
 
+import org.candour.domain.journal.AuditEvent;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -289,7 +291,14 @@ class CaseEntryDescriptionsTest {
         new ReportEvent.ReportFiguresFrozen("r1", Map.of()),
         new CommentEvent.DraftCirculated(
             "r1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), Map.of()),
-        new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
+        new AuditEvent.AuditQuestionsSet("r1", Map.of()),
+new AuditEvent.AuditSubjectRecorded("r1", "subject-1", Map.of()),
+new AuditEvent.AuditSubjectRemoved("r1", "subject-1"),
+new AuditEvent.AuditFormSent("r1", "police", "subject-1", Map.of()),
+new AuditEvent.AuditModerated("r1", "police", Map.of()),
+new AuditEvent.AuditConcernRaised("r1", "police", "subject-1", Map.of()),
+new AuditEvent.AuditConcernUpdated("r1", 7, Map.of()),
+new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
         new CommentEvent.CommentAnswered("r1", "report", 7, true, Map.of()),
         new ContactEvent.FamilyContactNamed(MO),
         new ContactEvent.ContactDetailsRecorded(

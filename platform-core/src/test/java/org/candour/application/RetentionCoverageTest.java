@@ -36,6 +36,8 @@ class RetentionCoverageTest {
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
       DraftCirculated DraftCommented CommentAnswered
+      AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
+      AuditConcernUpdated
       FindingRecorded LearningMeetingArranged AttendeeNamed LearningShared ParticipantAdded
       CandidateRecorded ReviewerAppointed ReviewerRemoved CostRecorded ReviewerAsked ReviewerReplied
       ReleasePrepared ReleaseSubmitted ReleaseReturned ReleasePublished ReleaseWithdrawn

@@ -1,5 +1,7 @@
 package org.candour.api.json;
 
+import org.candour.domain.journal.AuditEvent;
+
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.SortedSet;
@@ -231,7 +233,14 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   PublicationEvent.ReleaseKept.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(FieldKind.WEB_ADDRESS, new Fallback(DECEMBER_26, FieldKind.TEXT)),
-              Map.entry(
+              Map.entry(AuditEvent.AuditQuestionsSet.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+Map.entry(AuditEvent.AuditSubjectRecorded.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+Map.entry(AuditEvent.AuditSubjectRemoved.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+Map.entry(AuditEvent.AuditFormSent.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+Map.entry(AuditEvent.AuditModerated.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+Map.entry(AuditEvent.AuditConcernRaised.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+Map.entry(AuditEvent.AuditConcernUpdated.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+Map.entry(
                   CommentEvent.DraftCirculated.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(

@@ -1,5 +1,8 @@
 package org.candour.deploy.demo;
 
+import org.candour.application.command.AuditCommand;
+import org.candour.api.audit.AuditCommandParser;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
@@ -116,6 +119,8 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
       actions.run(user, line, this);
     } else if (CommentCommandParser.names().contains(line.path("do").asText())) {
       onDraft(user, line);
+    } else if (AuditCommandParser.names().contains(line.path("do").asText())) {
+      onAudit(user, JsonRequest.of(line));
     } else if (CommissionCommandParser.names().contains(line.path("do").asText())) {
       onCommission(user, line);
     } else if (AccessCommandParser.names().contains(line.path("do").asText())) {
@@ -186,6 +191,12 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
     requireSuccess(casework.commissions().execute(user, reference(), command, options));
+  }
+
+  private void onAudit(TenantUser user, JsonRequest json) {
+    AuditCommand command = AuditCommandParser.read(json);
+    json.validate();
+    requireSuccess(casework.audits().execute(user, reference(), command, CommandOptions.now()));
   }
 
   private void onAccess(TenantUser user, JsonRequest json) {

@@ -202,12 +202,21 @@ public class DemoSeeder {
    * early.
    */
   public List<String> runScripts(PartnershipId partnership) {
+    return runScripts(partnership, DemoDataFiles.read(partnership.value()));
+  }
+
+  /** Adds the demo's audits. Returns a reason for each one that stopped early. */
+  public List<String> addAudits() {
+    return DemoDataFiles.read("audits").valueStream().flatMap(script -> runScripts(new PartnershipId(script.path("partnership").asText()), List.of(script)).stream()).toList();
+  }
+
+  private List<String> runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {
     Framework framework = provisioner.framework(partnership);
     DemoScriptDates dates =
         new DemoScriptDates(
             LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));
     List<String> endedEarly = new ArrayList<>();
-    for (JsonNode invented : DemoDataFiles.read(partnership.value())) {
+    for (JsonNode invented : scripts) {
       try {
         new DemoScriptRunner(casework, documents, partnership, framework, dates)
             .run(invented.path("lines"));

@@ -1,5 +1,7 @@
 package org.candour.deploy.jobs;
 
+import org.candour.deploy.demo.DemoSeeder;
+
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.inject.Inject;
@@ -23,13 +25,15 @@ public class DemoHistoryJob implements Job {
 
   private final DemoHistory history;
   private final DemoReports reports;
+ private final DemoSeeder seeder;
   private final DemoSignInProvider signIns;
   private final AtomicBoolean pending = new AtomicBoolean();
 
   @Resource @Nullable ManagedThreadFactory threads;
 
   @Inject
-  public DemoHistoryJob(DemoHistory history, DemoReports reports, DemoSignInProvider signIns) {
+  public DemoHistoryJob(DemoHistory history, DemoReports reports, DemoSeeder seeder, DemoSignInProvider signIns) {
+ this.seeder = seeder;
     this.history = history;
     this.reports = reports;
     this.signIns = signIns;
@@ -65,6 +69,7 @@ public class DemoHistoryJob implements Job {
 
   private void seed() {
     try {
+      seeder.addAudits().forEach(why -> LOG.warning(() -> "A demo audit stopped early: " + why));
       history.seed();
       reports.seed();
       LOG.info("The demo's history has been added");

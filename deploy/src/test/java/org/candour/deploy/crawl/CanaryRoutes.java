@@ -161,7 +161,8 @@ final class CanaryRoutes {
       case "number" -> path.contains("/actions/") ? subject.ids("action") : List.of("1");
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
-      case "form" -> List.of("referral");
+      case "subject" -> subject.ids("audit subject");
+ case "form" -> List.of("referral");
       case "section" -> List.of("analysis");
       case "letter" ->
           path.contains("/contacts/")

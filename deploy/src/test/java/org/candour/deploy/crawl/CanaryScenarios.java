@@ -143,6 +143,10 @@ final class CanaryScenarios {
     return mk;
   }
 
+  List<CanaryCase> audits() {
+    return List.of(CanaryAudits.ofCaseFiles(users), CanaryAudits.ofOrganisations(users));
+  }
+
   /** With an endorsing chair, and a {@code seen by} on the referral and the returns. */
   CanaryCase dudley() {
     CanaryCase dudley = new CanaryCase(users, "dudley");

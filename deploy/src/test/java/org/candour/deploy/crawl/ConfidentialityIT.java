@@ -90,6 +90,11 @@ class ConfidentialityIT {
   }
 
   @Test
+  void in_audits() {
+    scenarios.audits().forEach(audit -> crawl(audit, audit.roles().toArray(Role[]::new)));
+  }
+
+  @Test
   void after_a_review_is_published() {
     crawl(scenarios.published(), Role.UNIT);
   }

@@ -35,7 +35,10 @@ record JsonBodyTemplate(OpenApiEndpointReader description, String what, JsonNode
     if (what.equals("keepOwnNote")) {
       needed.add("text"); // only an existing note may omit its text
     }
-    if (what.equals("recordOnReviewDocument")) {
+    if (what.equals("recordOnAudit") && name.isEmpty()) {
+ needed.add("name"); // for the configured value of `do`
+ }
+ if (what.equals("recordOnReviewDocument")) {
       needed.addAll(Set.of("version", "bodies", "closes")); // for the first value of `do`
     }
     if (!parts.isEmpty()) {

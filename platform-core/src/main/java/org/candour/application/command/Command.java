@@ -14,6 +14,7 @@ public sealed interface Command
         AccessRequestCommand,
         ActionReportCommand,
         BusinessCommand,
+        AuditCommand,
         CalendarCommand,
         CaseCommand,
         CaseMigrationCommand,

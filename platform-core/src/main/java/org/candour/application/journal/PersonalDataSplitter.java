@@ -1,5 +1,7 @@
 package org.candour.application.journal;
 
+import org.candour.domain.journal.AuditEvent;
+
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,6 +80,7 @@ final class PersonalDataSplitter {
         value instanceof Value.Text
             || personal.contains(field)
             || entry.what() instanceof FamilyEvent
+ || entry.what() instanceof AuditEvent
             || entry.what() instanceof ContactEvent;
     if (!hasPlainContent || !isPersonal) {
       return value;

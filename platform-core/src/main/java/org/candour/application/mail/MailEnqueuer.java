@@ -1,5 +1,7 @@
 package org.candour.application.mail;
 
+import java.util.function.UnaryOperator;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -52,15 +54,23 @@ public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, I
    */
   public void enqueue(
       Collection<PersonId> people, MailKind kind, String subject, String about, String occurrence) {
-    List<OutboxRow> rows =
-        people.stream()
+    enqueue(people, kind, subject, about, occurrence, row -> standaloneIfRequired(kind, row));
+  }
+
+  /** Enqueues a task as its own email, which is sent immediately, even to digest users. */
+  void enqueueUrgent(Collection<PersonId> people, String subject, String about) {
+    enqueue(people, MailKind.YOURS, subject, about, "urgent", row -> row.unbatched(now));
+  }
+
+  private void enqueue(Collection<PersonId> people, MailKind kind, String subject, String about, String occurrence, UnaryOperator<OutboxRow> schedule) {
+    List<OutboxRow> rows = people.stream()
             .filter(reachablePeople()::contains)
             .distinct()
             .map(
                 person ->
                     OutboxRow.of(
                         Ids.next(now), person, kind.code(), subject, about, occurrence, now))
-            .map(row -> standaloneIfRequired(kind, row))
+            .map(schedule)
             .toList();
     if (!rows.isEmpty()) {
       tx.repository(OutboxRepository.class).put(p, rows);

@@ -63,7 +63,10 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
 
   private Optional<MailItem> render(OutboxRow row, CaseRow caseRow, PartnershipData.Loaded loaded) {
     MailKind kind = MailKind.of(row.kind());
-    if (kind == MailKind.NOTICE || kind == MailKind.UNDONE) {
+    if (AuditConcernNotifier.handles(row.about())) {
+ return AuditConcernNotifier.render(row, caseRow.reference(), loaded);
+ }
+ if (kind == MailKind.NOTICE || kind == MailKind.UNDONE) {
       return new PolicyRecipientMailRenderer(
               context.now(), sender, row, caseRow.reference(), loaded)
           .render();

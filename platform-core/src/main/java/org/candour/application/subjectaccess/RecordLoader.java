@@ -1,5 +1,9 @@
 package org.candour.application.subjectaccess;
 
+import org.candour.domain.journal.AuditEvent;
+import org.candour.engine.audit.AuditSubject;
+import org.candour.domain.journal.JournalEvent;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -64,7 +68,7 @@ record RecordLoader(RequestContext request) {
         names(field, value).forEach(names::add);
       }
       sections.add(
-          section(formatter.of(entry), familyMemberIn(entry, view) + candidateIn(entry), answers));
+          section(formatter.of(entry), familyMemberIn(entry, view) + candidateIn(entry) + auditSubjectIn(entry, view), answers));
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
@@ -213,6 +217,20 @@ record RecordLoader(RequestContext request) {
         .filter(names -> !names.isEmpty())
         .map(names -> " (" + names + ")")
         .orElse("");
+  }
+
+  /** The same for the subject of an audit, whom the agencies' answers need not name. */
+  private static String auditSubjectIn(JournalEntry entry, CaseView view) {
+    JournalEvent event = entry.what() instanceof AuditEvent.AuditConcernUpdated update
+        ? view.history().stream().filter(other -> other.place() == update.concern()).findFirst().orElse(entry).what()
+        : entry.what();
+    String id = event instanceof AuditEvent.AuditFormSent form ? form.subject()
+        : event instanceof AuditEvent.AuditConcernRaised concern ? concern.subject()
+        : event instanceof AuditEvent.AuditSubjectRecorded subject ? subject.subject() : AuditSubject.SELF;
+    return id.equals(AuditSubject.SELF) ? "" : view.history().stream()
+        .flatMap(other -> other.what() instanceof AuditEvent.AuditSubjectRecorded recorded && recorded.subject().equals(id)
+            ? Stream.of(" (" + AuditSubject.of(recorded).name() + ")") : Stream.<String>empty())
+        .reduce((earlier, later) -> later).orElse("");
   }
 
   /** The same for a candidate for reviewer, whose quote and notes need not repeat their name. */

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.Set;
 
 /** Detects a bare yes or no given as the answer to an open question. */
-final class OpenQuestion {
+public final class OpenQuestion {
   private static final Set<String> BARE = Set.of("yes", "no", "y", "n", "yep", "nope", "yes no");
 
   private OpenQuestion() {}
 
-  static boolean isBareYesOrNo(String text) {
+  public static boolean isBareYesOrNo(String text) {
     String words = text.toLowerCase(Locale.UK).replaceAll("[^a-z]+", " ").strip();
     return BARE.contains(words);
   }

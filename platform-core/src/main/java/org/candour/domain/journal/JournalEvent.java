@@ -19,6 +19,7 @@ public sealed interface JournalEvent
         AgendaEvent,
         AppointmentEvent,
         AttendanceEvent,
+        AuditEvent,
         BusinessEvent,
         CalendarEvent,
         CaseMigrationEvent,

@@ -1,5 +1,6 @@
 package org.candour.domain.pathway;
 
+
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param holdsMeetingActions whether one is opened for each body and year, to hold the actions from
  *     its meetings
  * @param periodReport the report on a year or quarter that it produces
+ * @param audit present if it is an audit
  */
 public record MatterType(
     String prefix,
@@ -24,7 +26,8 @@ public record MatterType(
     List<String> nextAgenda,
     boolean holdsMeetingActions,
     Optional<PeriodReportTemplate> periodReport,
-    ScrutinyRules scrutiny) {
+    ScrutinyRules scrutiny,
+    Optional<AuditRules> audit) {
   /** The id of the question that every matter is opened with. */
   public static final String TITLE = "title";
 

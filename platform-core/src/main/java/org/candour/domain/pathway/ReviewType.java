@@ -121,6 +121,9 @@ public record ReviewType(
     return matter.filter(type -> type.nextAgenda().contains(step)).isPresent();
   }
 
+  /** Returns the rules of the audit, if it is one. */
+  public Optional<AuditRules> audit() { return matter.flatMap(MatterType::audit); }
+
   public boolean isMatter() {
     return matter.isPresent();
   }

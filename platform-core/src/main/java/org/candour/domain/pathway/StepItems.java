@@ -46,6 +46,7 @@ public record StepItems(
     PRACTITIONER,
     PROMISE,
     ACTION,
+    URGENT_CONCERN,
     COMPLETED_ACTION,
     UNCHANGED_RESULT;
 

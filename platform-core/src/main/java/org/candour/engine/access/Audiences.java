@@ -1,5 +1,7 @@
 package org.candour.engine.access;
 
+import org.candour.domain.journal.AuditEvent;
+
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -163,7 +165,8 @@ public final class Audiences {
                   ScrutinyAuditEvent.ScrutinyReportDrafted.class,
                   ScrutinyAuditEvent.DiaryEntryAdded.class,
                   ScrutinyAuditEvent.DiaryEntryRemoved.class)),
-          Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
+          Map.entry(Audience.AUDIT, List.of(AuditEvent.AuditQuestionsSet.class, AuditEvent.AuditSubjectRecorded.class, AuditEvent.AuditSubjectRemoved.class, AuditEvent.AuditFormSent.class, AuditEvent.AuditModerated.class, AuditEvent.AuditConcernRaised.class, AuditEvent.AuditConcernUpdated.class)),
+ Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
           Map.entry(
               Audience.AMENDED_ENTRY,
               List.of(CorrectionEvent.Corrected.class, CorrectionEvent.RecordAnswered.class)),

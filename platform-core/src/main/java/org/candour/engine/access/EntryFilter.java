@@ -1,5 +1,8 @@
 package org.candour.engine.access;
 
+import org.candour.domain.journal.AuditEvent;
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +53,9 @@ final class EntryFilter {
   private final List<JournalEntry> visible = new ArrayList<>();
   private final Map<Long, Disclosure> disclosed = new HashMap<>();
 
-  private enum Disclosure {
+  private @Nullable AuditReader auditReader;
+
+ private enum Disclosure {
     WHOLE,
     /** Without its answers, its marks and the other agencies or actions that it names. */
     REDACTED,
@@ -124,7 +129,8 @@ final class EntryFilter {
       case DELIBERATION -> Disclosure.wholeIf(reads || isShared(event) || wasPresent(event));
       case ACTION -> action(event);
       case CONTACT -> reasonFor(reader.handlesContacts(), reads, event);
-      case COMMISSIONERS -> commission((CommissionEvent) event, reads);
+      case AUDIT -> audit(journal, journal.get(index));
+ case COMMISSIONERS -> commission((CommissionEvent) event, reads);
       case ATTACHMENT -> Disclosure.wholeIf(reads || seesFile((FileAttached) event));
       case AMENDED_ENTRY -> amendment(event);
       case CASE_STATUS -> reads ? Disclosure.WHOLE : Disclosure.REDACTED;
@@ -136,6 +142,16 @@ final class EntryFilter {
       case AUDITORS -> reasonFor(reader.audits(), reads, event);
       case MEETING, AGENDA_ITEM, MEETING_PAPERS -> Disclosure.HIDDEN; // not in a case's journal
     };
+  }
+
+  private Disclosure audit(List<JournalEntry> journal, JournalEntry entry) {
+    if (auditReader == null) {
+      auditReader = new AuditReader(reader, assessment, journal);
+    }
+    if (auditReader.readsWhole(entry)) {
+      return Disclosure.WHOLE;
+    }
+    return auditReader.knowsOf((AuditEvent) entry.what()) ? Disclosure.REDACTED : Disclosure.HIDDEN;
   }
 
   private Disclosure commission(CommissionEvent event, boolean reads) {

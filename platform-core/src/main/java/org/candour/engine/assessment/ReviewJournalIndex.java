@@ -1,5 +1,7 @@
 package org.candour.engine.assessment;
 
+import org.candour.domain.journal.AuditEvent;
+
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -92,7 +94,10 @@ public final class ReviewJournalIndex {
     if (event instanceof CommissionEvent commissionEvent) {
       return Optional.of(commissionEvent.review());
     }
-    if (event instanceof AgenciesNamed agenciesNamed) {
+    if (event instanceof AuditEvent auditEvent) {
+ return Optional.of(auditEvent.review());
+ }
+ if (event instanceof AgenciesNamed agenciesNamed) {
       return Optional.of(agenciesNamed.review());
     }
     if (event instanceof AgenciesAsked agenciesAsked) {

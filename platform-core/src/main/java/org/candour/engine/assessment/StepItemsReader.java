@@ -1,5 +1,7 @@
 package org.candour.engine.assessment;
 
+import org.candour.engine.audit.UrgentConcern;
+
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -71,6 +73,8 @@ final class StepItemsReader {
                   contacts().promises().stream()
                       .flatMap(promise -> promise.closed().stream())
                       .map(KnownEntry::place));
+      case URGENT_CONCERN -> UrgentConcern.in(index.all()).stream().anyMatch(UrgentConcern::isOpen) ? guarded.get()
+          : finished(step, UrgentConcern.in(index.all()).stream().flatMap(concern -> concern.closedAt().stream()));
       case ACTION -> acceptances(step, guarded.get());
       case COMPLETED_ACTION ->
           actions().stream().anyMatch(ActionStatus::awaitsCheck)
@@ -201,6 +205,11 @@ final class StepItemsReader {
               promise ->
                   deadline(
                       step, owner, promise.by(), promise.place(), "Promised to the family by "))
+          .toList();
+    }
+    if (status.state() == State.OPEN && step.items().isFor(ForEach.URGENT_CONCERN)) {
+      return UrgentConcern.in(index.all()).stream().filter(UrgentConcern::isOpen)
+          .map(concern -> deadline(step, step.owner(), concern.raised().happened().day(), concern.place(), "An urgent concern is followed up on the day it is raised, "))
           .toList();
     }
     if (status.state() == State.OPEN && step.items().isFor(ForEach.COMPLETED_ACTION)) {

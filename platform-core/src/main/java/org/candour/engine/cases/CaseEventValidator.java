@@ -1,5 +1,7 @@
 package org.candour.engine.cases;
 
+import org.candour.domain.journal.AuditEvent;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,6 +92,7 @@ public final class CaseEventValidator {
           .ifPresent(key -> checkSeparationOfDuties(key, context, caseFile, result));
     }
     MatterValidator.validateClosing(event, context, result);
+    AuditValidator.validateProgress(event, context, caseFile, result);
     (event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event))
         .ifPresent(key -> CommissionValidator.checkOwnReview(key, context, caseFile, result));
     AnsweredDeadlineValidator.validate(event, context, result);
@@ -135,7 +138,9 @@ public final class CaseEventValidator {
       new CommentValidator(context, caseFile, result).validate(commentEvent);
     } else if (event instanceof LearningEvent learningEvent) {
       new LearningValidator(context, caseFile, readership, result).validate(learningEvent);
-    } else if (event instanceof NoteEvent noteEvent) {
+    } else if (event instanceof AuditEvent auditEvent) {
+ AuditValidator.validate(auditEvent, context, caseFile, result);
+ } else if (event instanceof NoteEvent noteEvent) {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {
       new CaseAccessValidator(context, caseFile, result).validate(accessEvent);

@@ -1,5 +1,7 @@
 package org.candour.engine.cases;
 
+import org.candour.domain.journal.AuditEvent;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -106,6 +108,10 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity("place", "Entries about legal holds and erasure cannot be corrected.")
               .withRemedy("Lift the legal hold, or place a new one."));
+      return;
+    }
+    if (event instanceof AuditEvent) {
+      result.addViolation(Reason.integrity("place", "An audit cannot be corrected in the history.").withRemedy("Make the change under “Audit” instead."));
       return;
     }
     if (event instanceof FamilyEvent) {

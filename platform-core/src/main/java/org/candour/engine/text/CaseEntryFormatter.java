@@ -1,5 +1,8 @@
 package org.candour.engine.text;
 
+import org.candour.domain.journal.AuditEvent;
+import org.candour.engine.audit.AuditFields;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +127,9 @@ public record CaseEntryFormatter(
     }
     Map<String, Value> values = entry.what().answers();
     List<Field> fields = new ArrayList<>();
+    if (entry.what() instanceof AuditEvent) {
+      AuditFields.ALL.stream().filter(f -> values.containsKey(f.id())).forEach(fields::add);
+    }
     if (entry.what() instanceof ContactEvent contact) {
       ContactFields.of(contact).stream()
           .filter(f -> values.containsKey(f.id()))

@@ -1,5 +1,7 @@
 package org.candour.engine.text;
 
+import org.candour.domain.journal.AuditEvent;
+
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
@@ -62,7 +64,10 @@ final class CaseEventFormatter {
     if (event instanceof LearningEvent learningEvent) {
       return new LearningEntryFormatter(names).text(learningEvent);
     }
-    if (event instanceof NoteEvent) {
+    if (event instanceof AuditEvent auditEvent) {
+ return new AuditEntryFormatter(names).text(auditEvent);
+ }
+ if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");
     }
     if (event instanceof AccessEvent accessEvent) {

@@ -1,5 +1,7 @@
 package org.candour.application.journal;
 
+import org.candour.domain.journal.AuditEvent;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -288,7 +290,14 @@ class JournalFormatTest {
         new CommissionEvent.ReviewerRemoved("review-1", "appointment-1", Map.of()),
         new CommentEvent.DraftCirculated(
             "review-1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), ANSWERS),
-        new CommentEvent.DraftCommented(
+        new AuditEvent.AuditQuestionsSet("review-1", ANSWERS),
+new AuditEvent.AuditSubjectRecorded("review-1", "subject-1", ANSWERS),
+new AuditEvent.AuditSubjectRemoved("review-1", "subject-1"),
+new AuditEvent.AuditFormSent("review-1", "police", "subject-1", ANSWERS),
+new AuditEvent.AuditModerated("review-1", "police", ANSWERS),
+new AuditEvent.AuditConcernRaised("review-1", "police", "subject-1", ANSWERS),
+new AuditEvent.AuditConcernUpdated("review-1", 7, ANSWERS),
+new CommentEvent.DraftCommented(
             "review-1", "report", 2, Optional.of("police"), false, ANSWERS),
         new CommentEvent.CommentAnswered("review-1", "report", 7, true, ANSWERS),
         new PublicationEvent.ReleasePrepared(

@@ -41,6 +41,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       return submit(action, run.businessUnitMember(), new ReviewEvent.FactsRecorded(say.facts()));
     }
     if (command instanceof ExampleCommand.Involve involve) {
+ new ExampleAudit(this, action).prepare();
       return submit(
           action,
           run.businessUnitMember(),
@@ -256,7 +257,8 @@ record ExampleActionRunner(ExampleRun run, Example example) {
         each && otherDo.agency().isEmpty() ? action.by().flatMap(run::agencyOf) : otherDo.agency();
     Optional<String> answer = otherDo.answer().or(() -> firstAnswer(step));
     supplyDocuments(action, step, answer.orElse(""), agency, otherDo.answers());
-    ExampleLists lists = new ExampleLists(this, action);
+    agency.ifPresent(id -> new ExampleAudit(this, action).supplyForms(step, id));
+ ExampleLists lists = new ExampleLists(this, action);
     lists.supplyPlan(step, answer.orElse(""), otherDo.answers());
     if (step.items().people().isPresent() && answer.equals(firstAnswer(step))) {
       return submit(

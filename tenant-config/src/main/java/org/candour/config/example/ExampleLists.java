@@ -40,7 +40,9 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     FAMILY_MEMBER,
     PRACTITIONER,
     PROMISE,
-    RECOMMENDATION,
+ SUBJECT,
+ URGENT_CONCERN,
+ RECOMMENDATION,
     ACTION,
     ACCEPTED_ACTION,
     COMPLETED_ACTION,
@@ -76,7 +78,9 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
                   people(ForEach.FAMILY_MEMBER).get(0).id(),
                   run().today().plusWeeks(1),
                   Map.of(ContactFields.PROMISE, INVENTED)));
-      case RECOMMENDATION -> recommend();
+      case SUBJECT -> new ExampleAudit(runner, action).addSubject();
+ case URGENT_CONCERN -> new ExampleAudit(runner, action).raiseConcern();
+ case RECOMMENDATION -> recommend();
       case ACTION -> agreeAction();
       case ACCEPTED_ACTION ->
           submit(
@@ -186,7 +190,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
         .count();
   }
 
-  private void submit(JournalEvent event) {
+  void submit(JournalEvent event) {
     ExampleAction now =
         new ExampleAction(
             action.place(),

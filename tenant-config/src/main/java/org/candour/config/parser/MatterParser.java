@@ -1,5 +1,7 @@
 package org.candour.config.parser;
 
+import org.candour.domain.rule.Rule;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +35,9 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
           ACTIONS,
           "period report",
           AUDIT,
-          DIARY);
+          DIARY, AuditParser.KEY);
 
-  Optional<MatterType> matter(YamlSection section) {
+  Optional<MatterType> matter(YamlSection section, Rule rule) {
     boolean matter = section.flag("matter", false);
     Optional<YamlNode.Text> prefix = section.optionalText(PREFIX);
     prefix
@@ -61,7 +63,8 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             section.texts("next agenda").stream().map(steps::checkDecision).toList(),
             section.flag(ACTIONS, false),
             section.subsection("period report", new PeriodReportParser(context)::report),
-            scrutiny(section));
+            scrutiny(section),
+ section.subsection(AuditParser.KEY, new AuditParser(context, rule)::rules));
     if (!matter) {
       KEYS.stream()
           .filter(section::peek)

@@ -35,7 +35,7 @@ public final class ReviewParser {
     Rule rule = context.rules().of(section);
     StepParser step = new StepParser(context, steps, StepLabelParser.ofReview(context, section));
     MatterParser matters = new MatterParser(context, steps);
-    Optional<MatterType> matter = matters.matter(section);
+    Optional<MatterType> matter = matters.matter(section, rule);
     return new ReviewType(
         section.id(),
         section.text("name"),

@@ -1,5 +1,7 @@
 package org.candour.web.cases;
 
+import org.candour.domain.journal.AuditEvent;
+
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
@@ -60,6 +62,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !(entry.what() instanceof FamilyEvent)
         && !(entry.what() instanceof ScrutinyAuditEvent)
+ && !(entry.what() instanceof AuditEvent)
         && !(entry.what() instanceof ContactEvent.ContactDetailsRecorded)
         && !(entry.what() instanceof ContactEvent.FamilyContactNamed)
         && !corrected().withdrawn()

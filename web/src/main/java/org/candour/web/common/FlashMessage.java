@@ -17,6 +17,13 @@ public enum FlashMessage {
   NOT_COUNTED(
       "This is saved in the history, but it does not complete the task because it broke a rule. The history says which. Record it again once that is put right."),
   MATTER_OPENED("It has been added to the register."),
+  AUDIT_QUESTIONS("The questions have been saved."),
+  AUDIT_SUBJECT("The subject has been saved."),
+  AUDIT_SUBJECT_REMOVED("The subject has been removed from the audit."),
+  AUDIT_FORM_SAVED("Your answers have been saved. They have not been sent."),
+  AUDIT_FORM_SENT("The form has been sent."),
+  AUDIT_MODERATED("The moderated grades have been saved. The organisation can see them."),
+  AUDIT_CONCERN("The concern has been raised with the audit lead and the business unit."),
   DECIDED("The decision has been recorded."),
   DISAGREED("The disagreement has been recorded and escalated."),
   ATTENDANCE("Attendance has been saved."),

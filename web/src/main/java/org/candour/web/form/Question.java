@@ -53,7 +53,14 @@ public record Question(
    * @param number the row number, from 1
    * @param shown whether it is visible at once; other rows are collapsed
    */
-  public record Entry(int number, boolean shown, List<Question> asks) {}
+  public record Entry(int number, String title, boolean shown, List<Question> asks) {}
+
+  /** Returns a copy with one visible row under each title, or this question if there are none. */
+  public Question titled(List<String> titles) {
+    List<Entry> rows = titles.isEmpty() ? entries : entries.stream().limit(titles.size())
+        .map(entry -> new Entry(entry.number(), entry.number() + ". " + titles.get(entry.number() - 1), true, entry.asks())).toList();
+    return new Question(name, label, hint, kind, required, rule, cites, unknowable, unknown, none, saidNone, rows, options, value, parts, error);
+  }
 
   /** Returns the collapsed rows. */
   public List<Entry> more() {

@@ -80,7 +80,7 @@ final class RepeatingGroupRows {
     boolean filled = !formData.after(name).isEmpty() && filled(name, field, formData);
     List<Question> asks =
         field.parts().stream().map(part -> question(name, part, formData)).toList();
-    return new Question.Entry(number, filled || number <= SHOWN, asks);
+    return new Question.Entry(number, "Entry " + number, filled || number <= SHOWN, asks);
   }
 
   private static boolean filled(String name, Field field, FormData formData) {

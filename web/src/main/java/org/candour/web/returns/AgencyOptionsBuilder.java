@@ -48,7 +48,7 @@ final class AgencyOptionsBuilder {
     this.selected =
         form.fields().isEmpty() && target.asked().isEmpty()
             ? linkedToCase()
-            : Set.copyOf(form.all(AgencyRequestForm.AGENCIES));
+            : AgencyRequestForm.selectedIn(form);
   }
 
   /** Returns the agencies already linked to the case: the referrer and those asked before. */

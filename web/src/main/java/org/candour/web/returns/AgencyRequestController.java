@@ -1,5 +1,7 @@
 package org.candour.web.returns;
 
+import org.candour.application.audit.AuditView;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -76,6 +78,9 @@ public class AgencyRequestController {
     RequestTarget target = target(view, query);
     if (!view.caller().inBusinessUnit() || view.caller().closed()) {
       return tab.show(view, Optional.empty(), "");
+    }
+    if (AuditView.auditIn(view).filter(audit -> !audit.missing().isEmpty()).isPresent()) {
+      return PageResponses.redirectTo(CaseHeader.url(view.caller(), reference) + "/audit");
     }
     if (query.all("chase").isEmpty()) {
       return showRequest(

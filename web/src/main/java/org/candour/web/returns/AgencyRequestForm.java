@@ -72,7 +72,14 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
   }
 
   Set<String> selected() {
-    return new TreeSet<>(form.all(AGENCIES));
+    return selectedIn(form);
+  }
+
+  /** Returns the agencies that are ticked. The box for a whole group lists its ids, separated by commas. */
+  static Set<String> selectedIn(FormData form) {
+    Set<String> selected = new TreeSet<>(form.all(AGENCIES));
+    form.all("agency-group").forEach(group -> selected.addAll(List.of(group.split(",", -1))));
+    return selected;
   }
 
   List<OrganisationFields> organisationSlots() {

@@ -101,6 +101,9 @@ public class ReturnController {
       @Context SecurityContext security) {
     TenantUser user = PageCallerResolver.tenantUser(partnership, security);
     ReturnView view = open(user, agency);
+    if (view.inCase().assessment().matter().flatMap(matter -> matter.type().audit()).filter(audit -> audit.returns().equals(step)).isPresent()) {
+      return PageResponses.redirectTo(CaseHeader.url(view.inCase().caller(), reference) + "/audit");
+    }
     return new ReturnForm(view, FormData.empty())
         .nilReturn(new FormData(uri.getQueryParameters()).text(NIL))
         .filter(option -> view.sent().isEmpty())

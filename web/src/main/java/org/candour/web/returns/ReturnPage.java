@@ -1,5 +1,8 @@
 package org.candour.web.returns;
 
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -241,7 +244,8 @@ public record ReturnPage(
       }
       Set<String> only = form.options().size() < 2 ? Set.of() : question.onlyFor();
       by.computeIfAbsent(only, none -> new ArrayList<>())
-          .add(question(question, form.view().isReturn(), shown, wrong));
+          .add(question(question, form.view().isReturn(), shown, wrong)
+.titled(entryTitles(question, form.view())));
     }
     return by.entrySet().stream()
         .filter(group -> !group.getValue().isEmpty())
@@ -252,6 +256,12 @@ public record ReturnPage(
                     heading(group.getKey(), form.options()),
                     group.getValue()))
         .toList();
+  }
+
+  /** Returns the text of each entry that a repeating question answers, such as an audit's questions. */
+  private static List<String> entryTitles(PathwayQuestion question, ReturnView view) {
+    return question.each().stream().flatMap(fact -> view.inCase().assessment().facts().of(fact.id()).open() instanceof Value.Rows rows
+        ? rows.rows().stream().map(row -> row.size() == 1 ? row.values().iterator().next().words() : fact.words(row)) : Stream.<String>empty()).toList();
   }
 
   /** A required question is marked as such, without the rule that requires it. */

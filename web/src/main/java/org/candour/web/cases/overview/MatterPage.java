@@ -31,7 +31,8 @@ public record MatterPage(
     List<Detail> details,
     List<String> factors,
     List<Score> scores,
-    String reportHref) {
+    String reportHref,
+ boolean audit) {
   /** The page of a reader who sees the whole matter. */
   public record Full(MatterPage matter, CasePage overview, List<Link> actions) {}
 
@@ -79,7 +80,8 @@ public record MatterPage(
             ? Urls.of("p", caller.who().partnership().value(), "reports")
                 + "?reference="
                 + Urls.encode(matter.reference())
-            : "");
+            : "",
+ type.audit().isPresent());
   }
 
   private static Detail detail(MatterView.Answer answer, Caller caller, Set<String> openable) {

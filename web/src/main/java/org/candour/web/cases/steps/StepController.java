@@ -1,5 +1,8 @@
 package org.candour.web.cases.steps;
 
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.domain.pathway.StepItems;
+
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -132,6 +135,12 @@ public class StepController {
 
   /** Returns the page of the list that completes this step, if one does. */
   private Optional<String> listUrl(CaseView view) {
+    if (view.assessment().review(review).map(ReviewStatus::type).filter(type -> type.audit().filter(audit -> audit.returns().equals(step)).isPresent()).isPresent()) {
+      return Optional.of(CaseHeader.url(view.caller(), reference) + "/audit");
+    }
+    if (view.assessment().review(review).flatMap(found -> found.type().step(step)).filter(found -> found.items().isFor(StepItems.ForEach.URGENT_CONCERN)).isPresent()) {
+      return Optional.of(CaseHeader.url(view.caller(), reference) + "/audit/concerns");
+    }
     return view.assessment()
         .review(review)
         .flatMap(status -> status.step(step))

@@ -49,6 +49,7 @@ public class StaticFileServlet extends HttpServlet {
           "family",
           "report",
           "commission",
+ "audit",
           "meetings",
           "publication",
           "pathway",

@@ -1,0 +1,103 @@
+# Fictional audits, in the format of the case scripts.
+
+- what: a multi-agency audit of three children, with an urgent concern
+  partnership: dudley
+  lines:
+    - by: malik-rowe
+      matter: multi-agency-audit
+      answers:
+        title: Neglect of teenagers
+        audit-of: child
+        scope: Three young people aged 13 to 16 who have had a child protection plan for neglect.
+        timescale: The last 12 months
+        deadline: T+15
+    - { by: malik-rowe, do: record-audit-subject, name: Kai Brennan, born: P14Y3M2D }
+    - { by: malik-rowe, do: record-audit-subject, name: Leah Sandford, born: P15Y8M11D }
+    - { by: malik-rowe, do: record-audit-subject, name: Owen Tilley, born: P13Y1M20D }
+    - { by: angela-dunn, do: name-agencies, review: review-1, agencies: [icb, education, west-midlands-police] }
+    - { by: angela-dunn, do: do-step, review: review-1, step: sent }
+    - by: peter-lowe
+      do: send-audit-form
+      agency: education
+      subject: subject-1
+      answers:
+        - { question: risk, answer: "Attendance fell to 62% in the spring. The school visited within a week and referred to early help." }
+        - { question: voice, answer: "He meets a mentor weekly, and asked for a later start on the days he cares for his brother." }
+        - { question: together, answer: "The safeguarding lead attended every core group." }
+        - { question: oversight, answer: "Reviewed by the head each half term." }
+        - { question: impact, answer: "Attendance is now 88%." }
+        - { question: contacts, answer: "31" }
+        - { question: overall, answer: Good, evidence: "Prompt action and a plan built on what he asked for." }
+    - by: peter-lowe
+      do: send-audit-form
+      agency: education
+      subject: subject-2
+      answers:
+        - { question: risk, answer: "Hunger and tiredness were logged six times before anyone drew them together." }
+        - { question: voice, answer: "She was not spoken to alone until the second term." }
+        - { question: together, answer: "Records did not follow her from her last school." }
+        - { question: oversight, answer: "No supervision is recorded." }
+        - { question: impact, answer: "She now has breakfast at school." }
+        - { question: contacts, answer: "12" }
+        - { question: overall, answer: Requires improvement, evidence: "The pattern was seen late." }
+    - { by: peter-lowe, do: send-audit-form, agency: education, subject: subject-3, restUnavailable: true }
+    - by: farah-aziz
+      do: send-audit-form
+      agency: icb
+      subject: subject-1
+      answers:
+        - { question: risk, answer: "Three missed dental appointments were coded as not brought and followed up." }
+        - { question: voice, answer: "Seen alone by the school nurse twice." }
+        - { question: together, answer: "Health reports went to each conference." }
+        - { question: oversight, answer: "Discussed in quarterly supervision." }
+        - { question: impact, answer: "His dental treatment is complete." }
+        - { question: contacts, answer: "5" }
+        - { question: overall, answer: Good }
+    - { by: jo-stanton, do: raise-audit-concern, agency: west-midlands-police, subject: subject-2, text: "Two missing episodes last month do not appear in the child protection plan.", sharedWith: Duty social worker, sharedOn: T-0 }
+
+- what: a Section 11 audit with one self-assessment moderated
+  partnership: mk-together
+  lines:
+    - by: grace-adeyemi
+      matter: section-11-audit
+      answers: { title: Section 11 self-assessment, audit-standards: Grade your organisation against each standard and give your evidence., assessments-due: T+30 }
+    - { by: grace-adeyemi, do: name-agencies, review: review-1, agencies: [icb, tvp, mkcc] }
+    - { by: grace-adeyemi, do: do-step, review: review-1, step: sent }
+    - by: dev-sandhu
+      do: send-audit-form
+      agency: icb
+      answers:
+        - { question: leadership, answer: Fully met, evidence: "A named senior leader reports to the board each term." }
+        - { question: responsibilities, answer: Fully met, evidence: "The policy was reviewed in September and is part of induction." }
+        - { question: accountability, answer: Mostly met, evidence: "Posters in each staff room give the routes." }
+        - { question: listening, answer: Fully met, evidence: "A user forum meets twice a year." }
+        - { question: training, answer: Mostly met, evidence: "The training record is checked monthly." }
+        - { question: recruitment, answer: Fully met, evidence: "Every panel has a trained recruiter." }
+        - { question: partnership, answer: Fully met, evidence: "We attend every conference to which we are invited." }
+        - { question: information, answer: Mostly met, evidence: "Guidance is in the staff handbook." }
+        - { question: trained, answer: "91" }
+    - by: leon-baptiste
+      do: send-audit-form
+      agency: tvp
+      answers:
+        - { question: leadership, answer: Fully met, evidence: "A named senior leader reports to the board each term." }
+        - { question: responsibilities, answer: Fully met, evidence: "The policy was reviewed in September and is part of induction." }
+        - { question: accountability, answer: Fully met, evidence: "Posters in each staff room give the routes." }
+        - { question: listening, answer: Mostly met, evidence: "A user forum meets twice a year." }
+        - { question: training, answer: Mostly met, evidence: "The training record is checked monthly." }
+        - { question: recruitment, answer: Fully met, evidence: "Every panel has a trained recruiter." }
+        - { question: partnership, answer: Fully met, evidence: "We attend every conference to which we are invited." }
+        - { question: information, answer: Fully met, evidence: "Guidance is in the staff handbook." }
+        - { question: trained, answer: "94" }
+    - by: grace-adeyemi
+      do: moderate-audit-form
+      agency: icb
+      answers:
+        - { question: leadership, answer: Fully met }
+        - { question: responsibilities, answer: Fully met }
+        - { question: accountability, answer: Mostly met }
+        - { question: listening, answer: Mostly met, evidence: No example shows a change that children asked for. }
+        - { question: training, answer: Mostly met }
+        - { question: recruitment, answer: Fully met }
+        - { question: partnership, answer: Fully met }
+        - { question: information, answer: Mostly met }
