@@ -1,9 +1,5 @@
 package org.candour.api;
 
-import org.candour.api.audit.AuditFormResponse;
-import org.candour.api.audit.AuditResponse;
-import org.candour.application.audit.AuditView;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.api.actions.ActionResponse;
 import org.candour.api.actions.ActionsResponse;
+import org.candour.api.audit.AuditFormResponse;
+import org.candour.api.audit.AuditResponse;
 import org.candour.api.audittrail.SigningKeysResource;
 import org.candour.api.audittrail.TreeHeadsResource;
 import org.candour.api.board.BoardOverviewResponse;
@@ -261,14 +259,14 @@ class SchemaTest {
           Map.entry("SampleCase", SampleResponse.Case.class),
           Map.entry("SampleAgain", SampleResponse.Again.class),
           Map.entry("Audit", AuditResponse.class),
-Map.entry("AuditQuestion", AuditResponse.Asked.class),
-Map.entry("AuditGradeCount", AuditView.GradeCount.class),
-Map.entry("AuditSubject", AuditResponse.Subject.class),
-Map.entry("AuditAgency", AuditResponse.Party.class),
-Map.entry("AuditConcern", AuditResponse.Concern.class),
-Map.entry("AuditForm", AuditFormResponse.class),
-Map.entry("AuditAnswer", AuditFormResponse.Line.class),
-Map.entry("Colleague", ReturnResponse.ColleagueResponse.class),
+          Map.entry("AuditQuestion", AuditResponse.Asked.class),
+          Map.entry("AuditGradeCount", org.candour.application.audit.AuditView.GradeCount.class),
+          Map.entry("AuditSubject", AuditResponse.Subject.class),
+          Map.entry("AuditAgency", AuditResponse.Party.class),
+          Map.entry("AuditConcern", AuditResponse.Concern.class),
+          Map.entry("AuditForm", AuditFormResponse.class),
+          Map.entry("AuditAnswer", AuditFormResponse.Line.class),
+          Map.entry("Colleague", ReturnResponse.ColleagueResponse.class),
           Map.entry("ManagersWord", ReturnResponse.ApprovalRequestResponse.class),
           Map.entry("Work", WorkListResponse.class),
           Map.entry("Home", HomeResponse.class),

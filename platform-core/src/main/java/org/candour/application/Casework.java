@@ -1,7 +1,5 @@
 package org.candour.application;
 
-import org.candour.application.audit.AuditService;
-
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,6 +7,7 @@ import java.util.Optional;
 import org.candour.application.access.AccessService;
 import org.candour.application.access.DeclarationService;
 import org.candour.application.actions.ActionService;
+import org.candour.application.audit.AuditService;
 import org.candour.application.audittrail.AuditTrailService;
 import org.candour.application.audittrail.ErasureCleanup;
 import org.candour.application.board.BoardOverviewService;
@@ -229,10 +228,10 @@ public class Casework {
   }
 
   public AuditService audits() {
- return new AuditService(runner, queries);
- }
+    return new AuditService(runner, queries);
+  }
 
- public ReportService reports() {
+  public ReportService reports() {
     return new ReportService(runner, queries);
   }
 

@@ -1,7 +1,5 @@
 package org.candour.application;
 
-import org.candour.domain.journal.AuditEvent;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,6 +27,7 @@ import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -292,13 +291,13 @@ class CaseEntryDescriptionsTest {
         new CommentEvent.DraftCirculated(
             "r1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), Map.of()),
         new AuditEvent.AuditQuestionsSet("r1", Map.of()),
-new AuditEvent.AuditSubjectRecorded("r1", "subject-1", Map.of()),
-new AuditEvent.AuditSubjectRemoved("r1", "subject-1"),
-new AuditEvent.AuditFormSent("r1", "police", "subject-1", Map.of()),
-new AuditEvent.AuditModerated("r1", "police", Map.of()),
-new AuditEvent.AuditConcernRaised("r1", "police", "subject-1", Map.of()),
-new AuditEvent.AuditConcernUpdated("r1", 7, Map.of()),
-new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
+        new AuditEvent.AuditSubjectRecorded("r1", "subject-1", Map.of()),
+        new AuditEvent.AuditSubjectRemoved("r1", "subject-1"),
+        new AuditEvent.AuditFormSent("r1", "police", "subject-1", Map.of()),
+        new AuditEvent.AuditModerated("r1", "police", Map.of()),
+        new AuditEvent.AuditConcernRaised("r1", "police", "subject-1", Map.of()),
+        new AuditEvent.AuditConcernUpdated("r1", 7, Map.of()),
+        new CommentEvent.DraftCommented("r1", "report", 2, Optional.of("police"), false, Map.of()),
         new CommentEvent.CommentAnswered("r1", "report", 7, true, Map.of()),
         new ContactEvent.FamilyContactNamed(MO),
         new ContactEvent.ContactDetailsRecorded(

@@ -1,30 +1,30 @@
 package org.candour.api.audit;
 
-import org.candour.api.filter.ApiCallerResolver;
-import org.candour.application.command.AuditCommand;
-import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
-import org.candour.api.filter.CommandOptionsParser;
-import jakarta.ws.rs.Consumes;
-import jakarta.ws.rs.core.Context;
-import org.candour.http.DownloadResponses;
-import jakarta.ws.rs.GET;
-import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
-import org.candour.api.json.JsonRequest;
-import org.candour.http.MaxBodySize;
-import jakarta.ws.rs.core.MediaType;
-import org.candour.api.filter.OutcomeResponses;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import org.candour.api.problem.ProblemException;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.filter.CommandOptionsParser;
+import org.candour.api.filter.OutcomeResponses;
+import org.candour.api.json.JsonRequest;
+import org.candour.api.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.command.AuditCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.TenantUser;
+import org.candour.http.DownloadResponses;
+import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import jakarta.enterprise.context.RequestScoped;
-import jakarta.ws.rs.core.Response;
-import org.candour.application.command.TenantUser;
 
 /** REST endpoint for an audit. Agencies are asked and chased through the requests of its step. */
 @Path("partnerships/{partnership}/cases/{reference}/audit")
@@ -44,21 +44,34 @@ public class AuditResource {
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public AuditResponse read() {
-    return casework.audits().view(callers.tenantUser(partnership), reference).map(AuditResponse::of).orElseThrow(ProblemException::notFound);
+    return casework
+        .audits()
+        .view(callers.tenantUser(partnership), reference)
+        .map(AuditResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   @GET
   @Path("forms/{agency}/{subject}")
   @Produces(MediaType.APPLICATION_JSON)
-  public AuditFormResponse form(@PathParam("agency") String agency, @PathParam("subject") String subject) {
-    return casework.audits().form(callers.tenantUser(partnership), reference, agency, subject).map(AuditFormResponse::of).orElseThrow(ProblemException::notFound);
+  public AuditFormResponse form(
+      @PathParam("agency") String agency, @PathParam("subject") String subject) {
+    return casework
+        .audits()
+        .form(callers.tenantUser(partnership), reference, agency, subject)
+        .map(AuditFormResponse::of)
+        .orElseThrow(ProblemException::notFound);
   }
 
   @GET
   @Path("spreadsheet")
   @RateLimited(RateLimit.EXPORT)
   public Response spreadsheet() {
-    return casework.audits().spreadsheet(callers.tenantUser(partnership), reference).map(DownloadResponses::workbook).orElseThrow(ProblemException::notFound);
+    return casework
+        .audits()
+        .spreadsheet(callers.tenantUser(partnership), reference)
+        .map(DownloadResponses::workbook)
+        .orElseThrow(ProblemException::notFound);
   }
 
   @POST
@@ -71,6 +84,9 @@ public class AuditResource {
     AuditCommand command = AuditCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
-    return OutcomeResponses.withoutETag(casework.audits().execute(user, reference, command, options), Response.Status.OK, AuditResponse::of);
+    return OutcomeResponses.withoutETag(
+        casework.audits().execute(user, reference, command, options),
+        Response.Status.OK,
+        AuditResponse::of);
   }
 }

@@ -1,7 +1,5 @@
 package org.candour.api.json;
 
-import org.candour.domain.journal.AuditEvent;
-
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.SortedSet;
@@ -11,6 +9,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
@@ -233,14 +232,28 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   PublicationEvent.ReleaseKept.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(FieldKind.WEB_ADDRESS, new Fallback(DECEMBER_26, FieldKind.TEXT)),
-              Map.entry(AuditEvent.AuditQuestionsSet.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-Map.entry(AuditEvent.AuditSubjectRecorded.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-Map.entry(AuditEvent.AuditSubjectRemoved.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-Map.entry(AuditEvent.AuditFormSent.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-Map.entry(AuditEvent.AuditModerated.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-Map.entry(AuditEvent.AuditConcernRaised.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-Map.entry(AuditEvent.AuditConcernUpdated.class, new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
-Map.entry(
+              Map.entry(
+                  AuditEvent.AuditQuestionsSet.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  AuditEvent.AuditSubjectRecorded.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  AuditEvent.AuditSubjectRemoved.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  AuditEvent.AuditFormSent.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  AuditEvent.AuditModerated.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  AuditEvent.AuditConcernRaised.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  AuditEvent.AuditConcernUpdated.class,
+                  new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
                   CommentEvent.DraftCirculated.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
               Map.entry(

@@ -1,8 +1,5 @@
 package org.candour.deploy.demo;
 
-import org.candour.application.command.AuditCommand;
-import org.candour.api.audit.AuditCommandParser;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.HashMap;
@@ -10,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.candour.api.audit.AuditCommandParser;
 import org.candour.api.business.BusinessCommandParser;
 import org.candour.api.cases.AccessCommandParser;
 import org.candour.api.cases.CaseCommandParser;
@@ -23,6 +21,7 @@ import org.candour.application.Casework;
 import org.candour.application.business.BusinessView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AuditCommand;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;

@@ -207,7 +207,13 @@ public class DemoSeeder {
 
   /** Adds the demo's audits. Returns a reason for each one that stopped early. */
   public List<String> addAudits() {
-    return DemoDataFiles.read("audits").valueStream().flatMap(script -> runScripts(new PartnershipId(script.path("partnership").asText()), List.of(script)).stream()).toList();
+    return DemoDataFiles.read("audits")
+        .valueStream()
+        .flatMap(
+            script ->
+                runScripts(new PartnershipId(script.path("partnership").asText()), List.of(script))
+                    .stream())
+        .toList();
   }
 
   private List<String> runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {

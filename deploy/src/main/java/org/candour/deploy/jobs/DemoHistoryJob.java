@@ -1,7 +1,5 @@
 package org.candour.deploy.jobs;
 
-import org.candour.deploy.demo.DemoSeeder;
-
 import jakarta.annotation.Resource;
 import jakarta.enterprise.concurrent.ManagedThreadFactory;
 import jakarta.inject.Inject;
@@ -13,6 +11,7 @@ import java.util.logging.Logger;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.deploy.demo.DemoHistory;
 import org.candour.deploy.demo.DemoReports;
+import org.candour.deploy.demo.DemoSeeder;
 import org.candour.deploy.demo.DemoSignInProvider;
 import org.jspecify.annotations.Nullable;
 
@@ -25,15 +24,16 @@ public class DemoHistoryJob implements Job {
 
   private final DemoHistory history;
   private final DemoReports reports;
- private final DemoSeeder seeder;
+  private final DemoSeeder seeder;
   private final DemoSignInProvider signIns;
   private final AtomicBoolean pending = new AtomicBoolean();
 
   @Resource @Nullable ManagedThreadFactory threads;
 
   @Inject
-  public DemoHistoryJob(DemoHistory history, DemoReports reports, DemoSeeder seeder, DemoSignInProvider signIns) {
- this.seeder = seeder;
+  public DemoHistoryJob(
+      DemoHistory history, DemoReports reports, DemoSeeder seeder, DemoSignInProvider signIns) {
+    this.seeder = seeder;
     this.history = history;
     this.reports = reports;
     this.signIns = signIns;

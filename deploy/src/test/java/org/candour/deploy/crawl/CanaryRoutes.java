@@ -162,7 +162,7 @@ final class CanaryRoutes {
       case "place" -> places(path);
       case "member" -> List.of("relative-1", "relative-2");
       case "subject" -> subject.ids("audit subject");
- case "form" -> List.of("referral");
+      case "form" -> List.of("referral");
       case "section" -> List.of("analysis");
       case "letter" ->
           path.contains("/contacts/")

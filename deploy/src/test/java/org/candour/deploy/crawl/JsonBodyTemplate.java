@@ -36,9 +36,9 @@ record JsonBodyTemplate(OpenApiEndpointReader description, String what, JsonNode
       needed.add("text"); // only an existing note may omit its text
     }
     if (what.equals("recordOnAudit") && name.isEmpty()) {
- needed.add("name"); // for the configured value of `do`
- }
- if (what.equals("recordOnReviewDocument")) {
+      needed.add("name"); // for the configured value of `do`
+    }
+    if (what.equals("recordOnReviewDocument")) {
       needed.addAll(Set.of("version", "bodies", "closes")); // for the first value of `do`
     }
     if (!parts.isEmpty()) {

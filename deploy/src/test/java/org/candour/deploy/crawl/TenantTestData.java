@@ -665,28 +665,82 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("recordOnAudit:name", "Sam Reed");
     all.put("/audit:agency", agency);
     all.put("Audit:agency", agency);
-    if (get(unit, base + "/matters").findValuesAsText("type").contains("multi-agency-audit") && !base.endsWith("mk-together")) {
-      String draft = anAudit(unit, base, "multi-agency-audit", (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'") + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
-      List.of("/audit/subjects", "recordOnAudit").forEach(where -> all.put(where + ":reference", draft));
+    if (get(unit, base + "/matters").findValuesAsText("type").contains("multi-agency-audit")
+        && !base.endsWith("mk-together")) {
+      String draft =
+          anAudit(
+              unit,
+              base,
+              "multi-agency-audit",
+              (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
+                  + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
+      List.of("/audit/subjects", "recordOnAudit")
+          .forEach(where -> all.put(where + ":reference", draft));
       all.put("/audit/questions:reference", draft);
-      String sent = anAudit(unit, base, "multi-agency-audit", (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'") + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
-      post(unit, base + "/cases/" + sent + "/audit/entries", "{'do': 'record-audit-subject', 'name': 'Sam Reed'}");
+      String sent =
+          anAudit(
+              unit,
+              base,
+              "multi-agency-audit",
+              (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
+                  + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
+      post(
+          unit,
+          base + "/cases/" + sent + "/audit/entries",
+          "{'do': 'record-audit-subject', 'name': 'Sam Reed'}");
       answerAudit(unit, base + "/cases/" + sent, "returns", agency, "subject-1", all);
     } else if (base.endsWith("mk-together")) {
-      String draft = anAudit(unit, base, "multi-agency-audit", "'audit-lead': 'Jo Reed', 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
-      List.of("/audit/subjects", "/audit/questions", "recordOnAudit").forEach(where -> all.put(where + ":reference", draft));
-      answerAudit(unit, base + "/cases/" + anAudit(unit, base, "section-11-audit", "'assessments-due'"), "self-assessments", agency, "self", all);
+      String draft =
+          anAudit(
+              unit,
+              base,
+              "multi-agency-audit",
+              "'audit-lead': 'Jo Reed', 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
+      List.of("/audit/subjects", "/audit/questions", "recordOnAudit")
+          .forEach(where -> all.put(where + ":reference", draft));
+      answerAudit(
+          unit,
+          base + "/cases/" + anAudit(unit, base, "section-11-audit", "'assessments-due'"),
+          "self-assessments",
+          agency,
+          "self",
+          all);
     }
   }
 
   /** The answers end with the name of the deadline. */
   private static String anAudit(CrawlUser unit, String base, String register, String answers) {
-    return post(unit, base + "/matters/" + register, "{'answers': {'title': 'An audit', " + answers + ": '" + LocalDate.now(LONDON).plusDays(30) + "'}}").path("reference").asText();
+    return post(
+            unit,
+            base + "/matters/" + register,
+            "{'answers': {'title': 'An audit', "
+                + answers
+                + ": '"
+                + LocalDate.now(LONDON).plusDays(30)
+                + "'}}")
+        .path("reference")
+        .asText();
   }
 
-  private static void answerAudit(CrawlUser unit, String audit, String step, String agency, String subject, Map<String, String> all) {
-    post(unit, audit + "/reviews/review-1/steps/" + step + "/requests", "{'do': 'request-returns', 'agencies': ['" + agency + "']}");
-    post(unit, audit + "/audit/entries", "{'do': 'send-audit-form', 'agency': '" + agency + "', 'subject': '" + subject + "', 'restUnavailable': true}");
+  private static void answerAudit(
+      CrawlUser unit,
+      String audit,
+      String step,
+      String agency,
+      String subject,
+      Map<String, String> all) {
+    post(
+        unit,
+        audit + "/reviews/review-1/steps/" + step + "/requests",
+        "{'do': 'request-returns', 'agencies': ['" + agency + "']}");
+    post(
+        unit,
+        audit + "/audit/entries",
+        "{'do': 'send-audit-form', 'agency': '"
+            + agency
+            + "', 'subject': '"
+            + subject
+            + "', 'restUnavailable': true}");
     all.put("subject", subject);
     all.put("/audit:reference", last(audit));
     all.put("getAudit:reference", last(audit));

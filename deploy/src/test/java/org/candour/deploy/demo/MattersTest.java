@@ -270,7 +270,7 @@ class MattersTest {
                     Optional.of("org-1"),
                     Optional.empty(),
                     Map.of("self-assessment", text())),
- NOW.allowingGaps(true)));
+                NOW.allowingGaps(true)));
     assertThat(isOwed("section-11")).isTrue();
 
     String meeting =

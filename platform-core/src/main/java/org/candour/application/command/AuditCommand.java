@@ -1,9 +1,9 @@
 package org.candour.application.command;
 
-import org.candour.domain.pathway.AuditQuestion;
-import java.util.List;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
+import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.storage.Stored;
 
 /** A command on an audit. Text that is not given is empty. */
@@ -18,7 +18,11 @@ public sealed interface AuditCommand extends Command {
 
   /** A change to the answer to one question. A part that is absent stays as it is. */
   @Stored
-  record Given(String question, Optional<String> answer, Optional<String> evidence, Optional<String> improvement) {}
+  record Given(
+      String question,
+      Optional<String> answer,
+      Optional<String> evidence,
+      Optional<String> improvement) {}
 
   @Stored("SetAuditQuestions")
   @CommandLabel("Set the questions of an audit")
@@ -32,7 +36,9 @@ public sealed interface AuditCommand extends Command {
   /** Adds a subject, or replaces the details of the one with this id. */
   @Stored("RecordAuditSubject")
   @CommandLabel("Record a subject of an audit")
-  record RecordAuditSubject(Optional<String> subject, String name, Optional<LocalDate> born, String number) implements AuditCommand {}
+  record RecordAuditSubject(
+      Optional<String> subject, String name, Optional<LocalDate> born, String number)
+      implements AuditCommand {}
 
   @Stored("RemoveAuditSubject")
   @CommandLabel("Remove a subject from an audit")
@@ -46,7 +52,9 @@ public sealed interface AuditCommand extends Command {
    */
   @Stored("AnswerAudit")
   @CommandLabel("Answer the questions of an audit")
-  record AnswerAudit(String agency, String subject, List<Given> answers, boolean restUnavailable, boolean send) implements AuditCommand {}
+  record AnswerAudit(
+      String agency, String subject, List<Given> answers, boolean restUnavailable, boolean send)
+      implements AuditCommand {}
 
   /** Records moderated grades. Each one's evidence is the reason for it. */
   @Stored("ModerateAudit")
@@ -55,10 +63,14 @@ public sealed interface AuditCommand extends Command {
 
   @Stored("RaiseAuditConcern")
   @CommandLabel("Raise an urgent concern")
-  record RaiseAuditConcern(String agency, String subject, String text, String sharedWith, Optional<LocalDate> sharedOn) implements AuditCommand {}
+  record RaiseAuditConcern(
+      String agency, String subject, String text, String sharedWith, Optional<LocalDate> sharedOn)
+      implements AuditCommand {}
 
   /** Records who was told of a concern, or the action that closes it. */
   @Stored("UpdateAuditConcern")
   @CommandLabel("Update an urgent concern")
-  record UpdateAuditConcern(long concern, String sharedWith, Optional<LocalDate> sharedOn, String action) implements AuditCommand {}
+  record UpdateAuditConcern(
+      long concern, String sharedWith, Optional<LocalDate> sharedOn, String action)
+      implements AuditCommand {}
 }

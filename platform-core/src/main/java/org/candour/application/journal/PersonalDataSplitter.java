@@ -1,7 +1,5 @@
 package org.candour.application.journal;
 
-import org.candour.domain.journal.AuditEvent;
-
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +16,7 @@ import org.candour.application.store.StoredValue;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.HashChain;
@@ -80,7 +79,7 @@ final class PersonalDataSplitter {
         value instanceof Value.Text
             || personal.contains(field)
             || entry.what() instanceof FamilyEvent
- || entry.what() instanceof AuditEvent
+            || entry.what() instanceof AuditEvent
             || entry.what() instanceof ContactEvent;
     if (!hasPlainContent || !isPersonal) {
       return value;

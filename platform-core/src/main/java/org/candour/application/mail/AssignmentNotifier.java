@@ -49,7 +49,7 @@ public record AssignmentNotifier(
         .filter(task -> !before.contains(task.code()) && !task.atMeeting(after))
         .forEach(task -> enqueueTask(task, MailKind.YOURS, place));
     FamilyContactNotifier.enqueue(context, caseId, entries);
- AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
+    AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
     new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
     entries.stream()
         .map(JournalEntry::what)

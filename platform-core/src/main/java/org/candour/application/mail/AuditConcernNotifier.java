@@ -1,19 +1,19 @@
 package org.candour.application.mail;
 
-import org.candour.engine.assessment.Assessment;
-import org.candour.engine.audit.Audit;
-import org.candour.domain.journal.AuditEvent;
-import org.candour.engine.validation.Authority;
-import org.candour.engine.assessment.CaseFile;
-import org.candour.application.request.CommandContext;
 import java.util.Comparator;
-import org.candour.engine.Engine;
-import org.candour.domain.journal.JournalEntry;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
-import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.audit.Audit;
+import org.candour.engine.validation.Authority;
 
 /** Emails an audit's leads about an urgent concern. It waits for no batch or digest. */
 final class AuditConcernNotifier {
@@ -21,30 +21,51 @@ final class AuditConcernNotifier {
 
   private AuditConcernNotifier() {}
 
-  static void enqueue(CommandContext context, String caseId, CaseFile caseFile, Assessment after, List<JournalEntry> entries) {
+  static void enqueue(
+      CommandContext context,
+      String caseId,
+      CaseFile caseFile,
+      Assessment after,
+      List<JournalEntry> entries) {
     for (JournalEntry entry : entries) {
       if (entry.what() instanceof AuditEvent.AuditConcernRaised) {
         MailEnqueuer mail = MailEnqueuer.of(context.request());
         ReviewType type = after.matter().orElseThrow().type();
-        Authority authority = Authority.at(context.now(), caseFile.frameworks(), caseFile.appointments());
-        mail.enqueueUrgent(mail.reachablePeople().stream()
+        Authority authority =
+            Authority.at(context.now(), caseFile.frameworks(), caseFile.appointments());
+        mail.enqueueUrgent(
+            mail.reachablePeople().stream()
                 .filter(person -> !person.equals(context.person()))
-                .filter(person -> mail.isFor(person, lead -> Audit.isLead(lead, type, context.caller().framework(), authority)))
+                .filter(
+                    person ->
+                        mail.isFor(
+                            person,
+                            lead ->
+                                Audit.isLead(lead, type, context.caller().framework(), authority)))
                 .filter(person -> Engine.checkAccess(caseFile, after, person).open())
-                .sorted(Comparator.comparing(PersonId::value)).toList(),
-            caseId, KEY_PREFIX + entry.place());
+                .sorted(Comparator.comparing(PersonId::value))
+                .toList(),
+            caseId,
+            KEY_PREFIX + entry.place());
       }
     }
   }
 
-  static boolean handles(String about) { return about.startsWith(KEY_PREFIX); }
+  static boolean handles(String about) {
+    return about.startsWith(KEY_PREFIX);
+  }
 
   /** Returns empty if the recipient has lost access. */
   static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
     return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open()
-        ? Optional.of(MailItem.of(MailKind.YOURS, "Urgent: a safeguarding concern has been raised (" + reference + ")",
-            "An agency has raised an urgent concern in audit " + reference + ". Please read it now and record what is done about it.",
-            MailItem.Link.to("Read the concern", "cases", reference, "audit", "concerns")))
+        ? Optional.of(
+            MailItem.of(
+                MailKind.YOURS,
+                "Urgent: a safeguarding concern has been raised (" + reference + ")",
+                "An agency has raised an urgent concern in audit "
+                    + reference
+                    + ". Please read it now and record what is done about it.",
+                MailItem.Link.to("Read the concern", "cases", reference, "audit", "concerns")))
         : Optional.empty();
   }
 }

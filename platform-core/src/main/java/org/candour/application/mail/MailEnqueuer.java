@@ -1,13 +1,12 @@
 package org.candour.application.mail;
 
-import java.util.function.UnaryOperator;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
@@ -62,8 +61,15 @@ public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, I
     enqueue(people, MailKind.YOURS, subject, about, "urgent", row -> row.unbatched(now));
   }
 
-  private void enqueue(Collection<PersonId> people, MailKind kind, String subject, String about, String occurrence, UnaryOperator<OutboxRow> schedule) {
-    List<OutboxRow> rows = people.stream()
+  private void enqueue(
+      Collection<PersonId> people,
+      MailKind kind,
+      String subject,
+      String about,
+      String occurrence,
+      UnaryOperator<OutboxRow> schedule) {
+    List<OutboxRow> rows =
+        people.stream()
             .filter(reachablePeople()::contains)
             .distinct()
             .map(

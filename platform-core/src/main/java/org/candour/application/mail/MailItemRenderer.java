@@ -64,9 +64,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
   private Optional<MailItem> render(OutboxRow row, CaseRow caseRow, PartnershipData.Loaded loaded) {
     MailKind kind = MailKind.of(row.kind());
     if (AuditConcernNotifier.handles(row.about())) {
- return AuditConcernNotifier.render(row, caseRow.reference(), loaded);
- }
- if (kind == MailKind.NOTICE || kind == MailKind.UNDONE) {
+      return AuditConcernNotifier.render(row, caseRow.reference(), loaded);
+    }
+    if (kind == MailKind.NOTICE || kind == MailKind.UNDONE) {
       return new PolicyRecipientMailRenderer(
               context.now(), sender, row, caseRow.reference(), loaded)
           .render();

@@ -1,9 +1,5 @@
 package org.candour.application.subjectaccess;
 
-import org.candour.domain.journal.AuditEvent;
-import org.candour.engine.audit.AuditSubject;
-import org.candour.domain.journal.JournalEvent;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,12 +28,15 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.meetings.BusinessAgenda;
@@ -68,7 +67,10 @@ record RecordLoader(RequestContext request) {
         names(field, value).forEach(names::add);
       }
       sections.add(
-          section(formatter.of(entry), familyMemberIn(entry, view) + candidateIn(entry) + auditSubjectIn(entry, view), answers));
+          section(
+              formatter.of(entry),
+              familyMemberIn(entry, view) + candidateIn(entry) + auditSubjectIn(entry, view),
+              answers));
     }
     List<HeldRecord.Attachment> files = new ArrayList<>();
     for (FileView file :
@@ -221,16 +223,33 @@ record RecordLoader(RequestContext request) {
 
   /** The same for the subject of an audit, whom the agencies' answers need not name. */
   private static String auditSubjectIn(JournalEntry entry, CaseView view) {
-    JournalEvent event = entry.what() instanceof AuditEvent.AuditConcernUpdated update
-        ? view.history().stream().filter(other -> other.place() == update.concern()).findFirst().orElse(entry).what()
-        : entry.what();
-    String id = event instanceof AuditEvent.AuditFormSent form ? form.subject()
-        : event instanceof AuditEvent.AuditConcernRaised concern ? concern.subject()
-        : event instanceof AuditEvent.AuditSubjectRecorded subject ? subject.subject() : AuditSubject.SELF;
-    return id.equals(AuditSubject.SELF) ? "" : view.history().stream()
-        .flatMap(other -> other.what() instanceof AuditEvent.AuditSubjectRecorded recorded && recorded.subject().equals(id)
-            ? Stream.of(" (" + AuditSubject.of(recorded).name() + ")") : Stream.<String>empty())
-        .reduce((earlier, later) -> later).orElse("");
+    JournalEvent event =
+        entry.what() instanceof AuditEvent.AuditConcernUpdated update
+            ? view.history().stream()
+                .filter(other -> other.place() == update.concern())
+                .findFirst()
+                .orElse(entry)
+                .what()
+            : entry.what();
+    String id =
+        event instanceof AuditEvent.AuditFormSent form
+            ? form.subject()
+            : event instanceof AuditEvent.AuditConcernRaised concern
+                ? concern.subject()
+                : event instanceof AuditEvent.AuditSubjectRecorded subject
+                    ? subject.subject()
+                    : AuditSubject.SELF;
+    return id.equals(AuditSubject.SELF)
+        ? ""
+        : view.history().stream()
+            .flatMap(
+                other ->
+                    other.what() instanceof AuditEvent.AuditSubjectRecorded recorded
+                            && recorded.subject().equals(id)
+                        ? Stream.of(" (" + AuditSubject.of(recorded).name() + ")")
+                        : Stream.<String>empty())
+            .reduce((earlier, later) -> later)
+            .orElse("");
   }
 
   /** The same for a candidate for reviewer, whose quote and notes need not repeat their name. */

@@ -1,8 +1,8 @@
 package org.candour.domain.journal;
 
 import java.util.Map;
-import org.candour.domain.storage.Stored;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
 
 /** An event in an audit. Every answer is stored as personal data, whatever its type. */
 public sealed interface AuditEvent extends JournalEvent {
@@ -11,19 +11,28 @@ public sealed interface AuditEvent extends JournalEvent {
   /** The questions and the grades were replaced as a whole. */
   @Stored("audit-questions-set")
   record AuditQuestionsSet(String review, Map<String, Value> answers) implements AuditEvent {
-    public AuditQuestionsSet { answers = Map.copyOf(answers); }
+    public AuditQuestionsSet {
+      answers = Map.copyOf(answers);
+    }
 
     @Override
-    public JournalEvent withAnswers(Map<String, Value> other) { return new AuditQuestionsSet(review, other); }
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AuditQuestionsSet(review, other);
+    }
   }
 
   /** A person whose files are audited was added, or their details were replaced. */
   @Stored("audit-subject-recorded")
-  record AuditSubjectRecorded(String review, String subject, Map<String, Value> answers) implements AuditEvent {
-    public AuditSubjectRecorded { answers = Map.copyOf(answers); }
+  record AuditSubjectRecorded(String review, String subject, Map<String, Value> answers)
+      implements AuditEvent {
+    public AuditSubjectRecorded {
+      answers = Map.copyOf(answers);
+    }
 
     @Override
-    public JournalEvent withAnswers(Map<String, Value> other) { return new AuditSubjectRecorded(review, subject, other); }
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AuditSubjectRecorded(review, subject, other);
+    }
   }
 
   /** A subject was taken out of the audit. */
@@ -32,37 +41,58 @@ public sealed interface AuditEvent extends JournalEvent {
 
   /** An agency sent its answers about one subject, or about itself. The latest counts. */
   @Stored("audit-form-sent")
-  record AuditFormSent(String review, String agency, String subject, Map<String, Value> answers) implements AuditEvent {
-    public AuditFormSent { answers = Map.copyOf(answers); }
+  record AuditFormSent(String review, String agency, String subject, Map<String, Value> answers)
+      implements AuditEvent {
+    public AuditFormSent {
+      answers = Map.copyOf(answers);
+    }
 
     @Override
-    public JournalEvent withAnswers(Map<String, Value> other) { return new AuditFormSent(review, agency, subject, other); }
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AuditFormSent(review, agency, subject, other);
+    }
   }
 
   /** An organisation's grades were moderated. Its own grades stay as they are. */
   @Stored("audit-moderated")
-  record AuditModerated(String review, String agency, Map<String, Value> answers) implements AuditEvent {
-    public AuditModerated { answers = Map.copyOf(answers); }
+  record AuditModerated(String review, String agency, Map<String, Value> answers)
+      implements AuditEvent {
+    public AuditModerated {
+      answers = Map.copyOf(answers);
+    }
 
     @Override
-    public JournalEvent withAnswers(Map<String, Value> other) { return new AuditModerated(review, agency, other); }
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AuditModerated(review, agency, other);
+    }
   }
 
   /** An agency found something that cannot wait for its return. */
   @Stored("audit-concern-raised")
-  record AuditConcernRaised(String review, String agency, String subject, Map<String, Value> answers) implements AuditEvent {
-    public AuditConcernRaised { answers = Map.copyOf(answers); }
+  record AuditConcernRaised(
+      String review, String agency, String subject, Map<String, Value> answers)
+      implements AuditEvent {
+    public AuditConcernRaised {
+      answers = Map.copyOf(answers);
+    }
 
     @Override
-    public JournalEvent withAnswers(Map<String, Value> other) { return new AuditConcernRaised(review, agency, subject, other); }
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AuditConcernRaised(review, agency, subject, other);
+    }
   }
 
   /** Who was told of the concern with this sequence number, or what was done, was recorded. */
   @Stored("audit-concern-updated")
-  record AuditConcernUpdated(String review, long concern, Map<String, Value> answers) implements AuditEvent {
-    public AuditConcernUpdated { answers = Map.copyOf(answers); }
+  record AuditConcernUpdated(String review, long concern, Map<String, Value> answers)
+      implements AuditEvent {
+    public AuditConcernUpdated {
+      answers = Map.copyOf(answers);
+    }
 
     @Override
-    public JournalEvent withAnswers(Map<String, Value> other) { return new AuditConcernUpdated(review, concern, other); }
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new AuditConcernUpdated(review, concern, other);
+    }
   }
 }

@@ -8,12 +8,18 @@ package org.candour.domain.pathway;
 public record AuditQuestion(String id, String text, Kind kind) {
   /** How a question is answered. */
   public enum Kind {
-    OPEN("Open"), GRADED("Graded"), NUMERIC("Numeric");
+    OPEN("Open"),
+    GRADED("Graded"),
+    NUMERIC("Numeric");
 
     private final String label;
 
-    Kind(String label) { this.label = label; }
+    Kind(String label) {
+      this.label = label;
+    }
 
-    public String label() { return label; }
+    public String label() {
+      return label;
+    }
   }
 }

@@ -11,7 +11,8 @@ import org.candour.domain.rule.Rule;
  * @param grades the scale that an audit starts with. Its order says nothing about which is better
  * @param questions the questions that an audit starts with
  */
-public record AuditRules(Rule rule, Scope scope, String returns, List<String> grades, List<Standard> questions) {
+public record AuditRules(
+    Rule rule, Scope scope, String returns, List<String> grades, List<Standard> questions) {
   public AuditRules {
     grades = List.copyOf(grades);
     questions = List.copyOf(questions);
@@ -32,7 +33,9 @@ public record AuditRules(Rule rule, Scope scope, String returns, List<String> gr
    */
   public record Standard(AuditQuestion question, Optional<Rule> rule) {}
 
-  public boolean hasSubjects() { return scope == Scope.CASE_FILES; }
+  public boolean hasSubjects() {
+    return scope == Scope.CASE_FILES;
+  }
 
   /** Returns the questions that every audit must ask. */
   public List<Standard> compulsory() {

@@ -1,6 +1,5 @@
 package org.candour.domain.pathway;
 
-
 import java.util.List;
 import java.util.Optional;
 

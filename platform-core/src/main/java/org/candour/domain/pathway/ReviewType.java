@@ -122,7 +122,9 @@ public record ReviewType(
   }
 
   /** Returns the rules of the audit, if it is one. */
-  public Optional<AuditRules> audit() { return matter.flatMap(MatterType::audit); }
+  public Optional<AuditRules> audit() {
+    return matter.flatMap(MatterType::audit);
+  }
 
   public boolean isMatter() {
     return matter.isPresent();

@@ -37,8 +37,9 @@ public enum Audience {
   COMMISSIONERS,
 
   /**
-   * An audit's leads, the business unit and the scrutineer. An agency that is asked reads the questions, the subjects
-   * and its own entries. Other full readers see no names or concerns, and no answers while their own are outstanding.
+   * An audit's leads, the business unit and the scrutineer. An agency that is asked reads the
+   * questions, the subjects and its own entries. Other full readers see no names or concerns, and
+   * no answers while their own are outstanding.
    */
   AUDIT,
   /** The audience of the referral, step or action that the file is attached to. */

@@ -1,7 +1,5 @@
 package org.candour.engine.access;
 
-import org.candour.domain.journal.AuditEvent;
-
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -11,6 +9,7 @@ import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AppointmentEvent;
 import org.candour.domain.journal.AttendanceEvent;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.CalendarEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
@@ -165,8 +164,17 @@ public final class Audiences {
                   ScrutinyAuditEvent.ScrutinyReportDrafted.class,
                   ScrutinyAuditEvent.DiaryEntryAdded.class,
                   ScrutinyAuditEvent.DiaryEntryRemoved.class)),
-          Map.entry(Audience.AUDIT, List.of(AuditEvent.AuditQuestionsSet.class, AuditEvent.AuditSubjectRecorded.class, AuditEvent.AuditSubjectRemoved.class, AuditEvent.AuditFormSent.class, AuditEvent.AuditModerated.class, AuditEvent.AuditConcernRaised.class, AuditEvent.AuditConcernUpdated.class)),
- Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
+          Map.entry(
+              Audience.AUDIT,
+              List.of(
+                  AuditEvent.AuditQuestionsSet.class,
+                  AuditEvent.AuditSubjectRecorded.class,
+                  AuditEvent.AuditSubjectRemoved.class,
+                  AuditEvent.AuditFormSent.class,
+                  AuditEvent.AuditModerated.class,
+                  AuditEvent.AuditConcernRaised.class,
+                  AuditEvent.AuditConcernUpdated.class)),
+          Map.entry(Audience.ATTACHMENT, List.of(FileEvent.FileAttached.class)),
           Map.entry(
               Audience.AMENDED_ENTRY,
               List.of(CorrectionEvent.Corrected.class, CorrectionEvent.RecordAnswered.class)),

@@ -1,15 +1,15 @@
 package org.candour.engine.access;
 
-import org.candour.engine.assessment.Assessment;
-import org.candour.domain.journal.AuditEvent;
 import java.util.HashMap;
 import java.util.HashSet;
-import org.candour.domain.journal.JournalEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.engine.assessment.ReviewStatus;
 import java.util.Set;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 
 /** What one person may read of an audit. See {@link Audience#AUDIT}. */
@@ -24,17 +24,39 @@ final class AuditReader {
   AuditReader(CaseReader reader, Assessment assessment, List<JournalEntry> journal) {
     this.reader = reader;
     Optional<ReviewStatus> matter = assessment.matter();
-    this.oversees = reader.audits() || matter.filter(review -> review.type().referral().by().stream().anyMatch(owner -> reader.holds(owner, review))).isPresent();
-    Optional<StepStatus> returns = matter.flatMap(review -> review.type().audit().flatMap(rules -> review.step(rules.returns())));
-    List<String> own = oversees ? List.of() : returns.stream().flatMap(step -> step.agencies().stream()).filter(reader::represents).toList();
+    this.oversees =
+        reader.audits()
+            || matter
+                .filter(
+                    review ->
+                        review.type().referral().by().stream()
+                            .anyMatch(owner -> reader.holds(owner, review)))
+                .isPresent();
+    Optional<StepStatus> returns =
+        matter.flatMap(
+            review -> review.type().audit().flatMap(rules -> review.step(rules.returns())));
+    List<String> own =
+        oversees
+            ? List.of()
+            : returns.stream()
+                .flatMap(step -> step.agencies().stream())
+                .filter(reader::represents)
+                .toList();
     this.asked = !own.isEmpty();
-    this.owes = returns.filter(step -> step.state() == StepStatus.State.OPEN && !step.byAgency().keySet().containsAll(own)).isPresent();
+    this.owes =
+        returns
+            .filter(
+                step ->
+                    step.state() == StepStatus.State.OPEN
+                        && !step.byAgency().keySet().containsAll(own))
+            .isPresent();
     for (JournalEntry entry : journal) {
       if (entry.what() instanceof AuditEvent.AuditSubjectRecorded recorded) {
         currentSubjects.put(recorded.subject(), entry.place());
       } else if (entry.what() instanceof AuditEvent.AuditSubjectRemoved removed) {
         currentSubjects.remove(removed.subject());
-      } else if (entry.what() instanceof AuditEvent.AuditConcernRaised concern && reader.represents(concern.agency())) {
+      } else if (entry.what() instanceof AuditEvent.AuditConcernRaised concern
+          && reader.represents(concern.agency())) {
         ownConcerns.add(entry.place());
       }
     }
@@ -59,7 +81,9 @@ final class AuditReader {
     if (event instanceof AuditEvent.AuditConcernUpdated update) {
       return ownConcerns.contains(update.concern());
     }
-    return event instanceof AuditEvent.AuditConcernRaised ? ownConcerns.contains(entry.place()) : fullReader || asked;
+    return event instanceof AuditEvent.AuditConcernRaised
+        ? ownConcerns.contains(entry.place())
+        : fullReader || asked;
   }
 
   /** A full reader needs to know that a subject exists to follow the answers, but not who it is. */

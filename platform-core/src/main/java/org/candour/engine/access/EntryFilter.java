@@ -1,8 +1,5 @@
 package org.candour.engine.access;
 
-import org.candour.domain.journal.AuditEvent;
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +18,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
@@ -44,6 +42,7 @@ import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewJournalIndex;
+import org.jspecify.annotations.Nullable;
 
 /** Applies each entry's {@link Audience} to one reader of a case. */
 final class EntryFilter {
@@ -55,7 +54,7 @@ final class EntryFilter {
 
   private @Nullable AuditReader auditReader;
 
- private enum Disclosure {
+  private enum Disclosure {
     WHOLE,
     /** Without its answers, its marks and the other agencies or actions that it names. */
     REDACTED,
@@ -130,7 +129,7 @@ final class EntryFilter {
       case ACTION -> action(event);
       case CONTACT -> reasonFor(reader.handlesContacts(), reads, event);
       case AUDIT -> audit(journal, journal.get(index));
- case COMMISSIONERS -> commission((CommissionEvent) event, reads);
+      case COMMISSIONERS -> commission((CommissionEvent) event, reads);
       case ATTACHMENT -> Disclosure.wholeIf(reads || seesFile((FileAttached) event));
       case AMENDED_ENTRY -> amendment(event);
       case CASE_STATUS -> reads ? Disclosure.WHOLE : Disclosure.REDACTED;

@@ -1,7 +1,5 @@
 package org.candour.engine.assessment;
 
-import org.candour.domain.journal.AuditEvent;
-
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +13,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.RecordFigure;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
 import org.candour.domain.journal.AgencyEvent.AgenciesNamed;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
@@ -95,9 +94,9 @@ public final class ReviewJournalIndex {
       return Optional.of(commissionEvent.review());
     }
     if (event instanceof AuditEvent auditEvent) {
- return Optional.of(auditEvent.review());
- }
- if (event instanceof AgenciesNamed agenciesNamed) {
+      return Optional.of(auditEvent.review());
+    }
+    if (event instanceof AgenciesNamed agenciesNamed) {
       return Optional.of(agenciesNamed.review());
     }
     if (event instanceof AgenciesAsked agenciesAsked) {

@@ -1,7 +1,5 @@
 package org.candour.engine.assessment;
 
-import org.candour.engine.audit.UrgentConcern;
-
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -20,6 +18,7 @@ import org.candour.domain.pathway.StepItems.Makes;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.audit.UrgentConcern;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.contacts.Promise;
 import org.candour.engine.contacts.StepContacts;
@@ -73,8 +72,13 @@ final class StepItemsReader {
                   contacts().promises().stream()
                       .flatMap(promise -> promise.closed().stream())
                       .map(KnownEntry::place));
-      case URGENT_CONCERN -> UrgentConcern.in(index.all()).stream().anyMatch(UrgentConcern::isOpen) ? guarded.get()
-          : finished(step, UrgentConcern.in(index.all()).stream().flatMap(concern -> concern.closedAt().stream()));
+      case URGENT_CONCERN ->
+          UrgentConcern.in(index.all()).stream().anyMatch(UrgentConcern::isOpen)
+              ? guarded.get()
+              : finished(
+                  step,
+                  UrgentConcern.in(index.all()).stream()
+                      .flatMap(concern -> concern.closedAt().stream()));
       case ACTION -> acceptances(step, guarded.get());
       case COMPLETED_ACTION ->
           actions().stream().anyMatch(ActionStatus::awaitsCheck)
@@ -208,8 +212,16 @@ final class StepItemsReader {
           .toList();
     }
     if (status.state() == State.OPEN && step.items().isFor(ForEach.URGENT_CONCERN)) {
-      return UrgentConcern.in(index.all()).stream().filter(UrgentConcern::isOpen)
-          .map(concern -> deadline(step, step.owner(), concern.raised().happened().day(), concern.place(), "An urgent concern is followed up on the day it is raised, "))
+      return UrgentConcern.in(index.all()).stream()
+          .filter(UrgentConcern::isOpen)
+          .map(
+              concern ->
+                  deadline(
+                      step,
+                      step.owner(),
+                      concern.raised().happened().day(),
+                      concern.place(),
+                      "An urgent concern is followed up on the day it is raised, "))
           .toList();
     }
     if (status.state() == State.OPEN && step.items().isFor(ForEach.COMPLETED_ACTION)) {

@@ -1,27 +1,27 @@
 package org.candour.engine.audit;
 
-import org.candour.domain.journal.AgencyEvent;
-import java.util.ArrayList;
-import org.candour.domain.journal.AuditEvent;
-import org.candour.domain.pathway.AuditQuestion;
-import org.candour.domain.pathway.AuditRules;
-import org.candour.engine.validation.Authority;
-import java.util.Comparator;
-import org.candour.domain.criteria.Facts;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.framework.FrameworkHistory;
-import java.util.HashMap;
 import java.time.Instant;
-import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
-import org.candour.engine.validation.KnownEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.validation.Authority;
+import org.candour.engine.validation.KnownEntry;
 
 /** The state of an audit, as far as the given entries show it. */
 public final class Audit {
@@ -36,11 +36,14 @@ public final class Audit {
 
   /** A set of answers that was sent or moderated, by question id. */
   public record Form(JournalEntry entry, Map<String, AuditAnswer> answers) {
-    public AuditAnswer to(AuditQuestion question) { return answers.getOrDefault(question.id(), AuditAnswer.BLANK); }
+    public AuditAnswer to(AuditQuestion question) {
+      return answers.getOrDefault(question.id(), AuditAnswer.BLANK);
+    }
 
     /** Whether the agency holds no information on any question. */
     public boolean isNil() {
-      return !answers.isEmpty() && answers.values().stream().allMatch(AuditAnswer::hasNoInformation);
+      return !answers.isEmpty()
+          && answers.values().stream().allMatch(AuditAnswer::hasNoInformation);
     }
   }
 
@@ -56,18 +59,32 @@ public final class Audit {
    * Reads an audit; empty if the type is not one. It starts with the questions of the policy under
    * which it was opened, so a later version cannot change what the agencies were asked.
    */
-  public static Optional<Audit> of(ReviewType type, FrameworkHistory frameworks, List<JournalEntry> journal) {
-    return type.audit().map(rules -> new Audit(rules,
-        journal.stream().filter(entry -> entry.what() instanceof ReviewEvent.ReviewOpened).findFirst()
-            .flatMap(opening -> frameworks.version(opening.metadata().framework()))
-            .flatMap(framework -> framework.pathway(type.id())).flatMap(ReviewType::audit).orElse(rules),
-        KnownEntry.upTo(Instant.MAX, journal)));
+  public static Optional<Audit> of(
+      ReviewType type, FrameworkHistory frameworks, List<JournalEntry> journal) {
+    return type.audit()
+        .map(
+            rules ->
+                new Audit(
+                    rules,
+                    journal.stream()
+                        .filter(entry -> entry.what() instanceof ReviewEvent.ReviewOpened)
+                        .findFirst()
+                        .flatMap(opening -> frameworks.version(opening.metadata().framework()))
+                        .flatMap(framework -> framework.pathway(type.id()))
+                        .flatMap(ReviewType::audit)
+                        .orElse(rules),
+                    KnownEntry.upTo(Instant.MAX, journal)));
   }
 
   /** Whether a person leads audits of this type: the business unit and those who may open one. */
-  public static boolean isLead(PersonId person, ReviewType type, Framework framework, Authority authority) {
-    return authority.isBusinessUnit(person) || type.referral().by().stream()
-        .anyMatch(owner -> owner.isHeldBy(person, authority.day(), authority.seats(framework, Facts.none())));
+  public static boolean isLead(
+      PersonId person, ReviewType type, Framework framework, Authority authority) {
+    return authority.isBusinessUnit(person)
+        || type.referral().by().stream()
+            .anyMatch(
+                owner ->
+                    owner.isHeldBy(
+                        person, authority.day(), authority.seats(framework, Facts.none())));
   }
 
   private void apply(KnownEntry known) {
@@ -80,34 +97,52 @@ public final class Audit {
     } else if (event instanceof AuditEvent.AuditSubjectRemoved removed) {
       subjects.remove(removed.subject());
     } else if (event instanceof AuditEvent.AuditFormSent form) {
-      forms.put(List.of(form.agency(), form.subject()), new Form(known.entry(), AuditFields.answers(event)));
+      forms.put(
+          List.of(form.agency(), form.subject()),
+          new Form(known.entry(), AuditFields.answers(event)));
     } else if (event instanceof AuditEvent.AuditModerated moderated) {
       moderations.put(moderated.agency(), new Form(known.entry(), AuditFields.answers(event)));
     }
     sent |= event instanceof AgencyEvent.AgenciesNamed || event instanceof AuditEvent.AuditFormSent;
   }
 
-  public AuditRules rules() { return rules; }
-
-  public List<AuditQuestion> questions() { return questions; }
-
-  public List<AuditQuestion> gradedQuestions() {
-    return questions.stream().filter(question -> question.kind() == AuditQuestion.Kind.GRADED).toList();
+  public AuditRules rules() {
+    return rules;
   }
 
-  public List<String> grades() { return grades; }
+  public List<AuditQuestion> questions() {
+    return questions;
+  }
+
+  public List<AuditQuestion> gradedQuestions() {
+    return questions.stream()
+        .filter(question -> question.kind() == AuditQuestion.Kind.GRADED)
+        .toList();
+  }
+
+  public List<String> grades() {
+    return grades;
+  }
 
   /** Whether any agency has been asked, after which the questions are frozen. */
-  public boolean isSent() { return sent; }
+  public boolean isSent() {
+    return sent;
+  }
 
   /** Returns the people whose files are audited, in the order in which they were added. */
   public List<AuditSubject> subjects() {
-    return subjects.values().stream().sorted(Comparator.<AuditSubject>comparingInt(subject -> subject.id().length()).thenComparing(AuditSubject::id)).toList();
+    return subjects.values().stream()
+        .sorted(
+            Comparator.<AuditSubject>comparingInt(subject -> subject.id().length())
+                .thenComparing(AuditSubject::id))
+        .toList();
   }
 
   /** Returns what each agency sends a form about: every subject, or itself. */
   public List<AuditSubject> topics() {
-    return rules.hasSubjects() ? subjects() : List.of(new AuditSubject(AuditSubject.SELF, "", Optional.empty(), ""));
+    return rules.hasSubjects()
+        ? subjects()
+        : List.of(new AuditSubject(AuditSubject.SELF, "", Optional.empty(), ""));
   }
 
   public Optional<AuditSubject> topic(String id) {
@@ -126,10 +161,13 @@ public final class Audit {
   /** Returns the moderation of an organisation's latest form. */
   public Optional<Form> moderation(String agency) {
     long formSent = form(agency, AuditSubject.SELF).map(form -> form.entry().place()).orElse(0L);
-    return Optional.ofNullable(moderations.get(agency)).filter(moderation -> moderation.entry().place() > formSent);
+    return Optional.ofNullable(moderations.get(agency))
+        .filter(moderation -> moderation.entry().place() > formSent);
   }
 
-  public List<UrgentConcern> concerns() { return concerns; }
+  public List<UrgentConcern> concerns() {
+    return concerns;
+  }
 
   public Optional<UrgentConcern> concern(long place) {
     return concerns.stream().filter(concern -> concern.place() == place).findFirst();

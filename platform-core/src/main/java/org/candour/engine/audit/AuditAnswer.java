@@ -17,16 +17,24 @@ public record AuditAnswer(String answer, String evidence, String improvement) {
 
   public static final AuditAnswer BLANK = new AuditAnswer("", "", "");
 
-  private static final Pattern NUMBER = Pattern.compile("-?([0-9]{1,12}|[1-9][0-9]{0,2}(,[0-9]{3}){1,3})(\\.[0-9]{1,2})?");
+  private static final Pattern NUMBER =
+      Pattern.compile("-?([0-9]{1,12}|[1-9][0-9]{0,2}(,[0-9]{3}){1,3})(\\.[0-9]{1,2})?");
 
   public AuditAnswer {
-    answer = answer.equalsIgnoreCase(NO_INFORMATION) || answer.equalsIgnoreCase(NO_INFORMATION + ".") ? NO_INFORMATION : answer;
+    answer =
+        answer.equalsIgnoreCase(NO_INFORMATION) || answer.equalsIgnoreCase(NO_INFORMATION + ".")
+            ? NO_INFORMATION
+            : answer;
   }
 
-  public boolean hasNoInformation() { return answer.equals(NO_INFORMATION); }
+  public boolean hasNoInformation() {
+    return answer.equals(NO_INFORMATION);
+  }
 
   /** Returns the answer as a number, if it is one. */
   public Optional<BigDecimal> number() {
-    return NUMBER.matcher(answer).matches() ? Optional.of(new BigDecimal(answer.replace(",", ""))) : Optional.empty();
+    return NUMBER.matcher(answer).matches()
+        ? Optional.of(new BigDecimal(answer.replace(",", "")))
+        : Optional.empty();
   }
 }

@@ -1,14 +1,14 @@
 package org.candour.engine.audit;
 
-import org.candour.domain.journal.AuditEvent;
+import java.time.LocalDate;
 import java.util.HashMap;
-import org.candour.engine.validation.KnownEntry;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.engine.validation.KnownEntry;
 
 /**
  * A concern that an auditor raised.
@@ -16,13 +16,21 @@ import org.candour.domain.criteria.Value;
  * @param answers the latest of each answer
  * @param closedAt the sequence number of the entry that says what the lead did about it
  */
-public record UrgentConcern(KnownEntry raised, String agency, String subject, Map<String, Value> answers, Optional<Long> closedAt) {
+public record UrgentConcern(
+    KnownEntry raised,
+    String agency,
+    String subject,
+    Map<String, Value> answers,
+    Optional<Long> closedAt) {
   /** Returns the concerns in these entries, oldest first. */
   public static List<UrgentConcern> in(List<KnownEntry> entries) {
     Map<Long, UrgentConcern> concerns = new LinkedHashMap<>();
     for (KnownEntry known : entries) {
       if (known.isActive() && known.what() instanceof AuditEvent.AuditConcernRaised event) {
-        concerns.put(known.place(), new UrgentConcern(known, event.agency(), event.subject(), event.answers(), Optional.empty()));
+        concerns.put(
+            known.place(),
+            new UrgentConcern(
+                known, event.agency(), event.subject(), event.answers(), Optional.empty()));
       } else if (known.isActive() && known.what() instanceof AuditEvent.AuditConcernUpdated event) {
         concerns.computeIfPresent(event.concern(), (place, concern) -> concern.updatedBy(known));
       }
@@ -33,19 +41,37 @@ public record UrgentConcern(KnownEntry raised, String agency, String subject, Ma
   private UrgentConcern updatedBy(KnownEntry update) {
     Map<String, Value> all = new HashMap<>(answers);
     all.putAll(update.what().answers());
-    return new UrgentConcern(raised, agency, subject, all,
-        update.what().answers().containsKey(AuditFields.ACTION) ? Optional.of(update.place()) : closedAt);
+    return new UrgentConcern(
+        raised,
+        agency,
+        subject,
+        all,
+        update.what().answers().containsKey(AuditFields.ACTION)
+            ? Optional.of(update.place())
+            : closedAt);
   }
 
-  public long place() { return raised.place(); }
+  public long place() {
+    return raised.place();
+  }
 
-  public boolean isOpen() { return closedAt.isEmpty(); }
+  public boolean isOpen() {
+    return closedAt.isEmpty();
+  }
 
-  public String text() { return AuditFields.text(answers, AuditFields.CONCERN); }
+  public String text() {
+    return AuditFields.text(answers, AuditFields.CONCERN);
+  }
 
-  public String sharedWith() { return AuditFields.text(answers, AuditFields.SHARED_WITH); }
+  public String sharedWith() {
+    return AuditFields.text(answers, AuditFields.SHARED_WITH);
+  }
 
-  public Optional<LocalDate> sharedOn() { return AuditFields.day(answers, AuditFields.SHARED_ON); }
+  public Optional<LocalDate> sharedOn() {
+    return AuditFields.day(answers, AuditFields.SHARED_ON);
+  }
 
-  public String action() { return AuditFields.text(answers, AuditFields.ACTION); }
+  public String action() {
+    return AuditFields.text(answers, AuditFields.ACTION);
+  }
 }

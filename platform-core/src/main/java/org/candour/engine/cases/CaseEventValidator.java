@@ -1,7 +1,5 @@
 package org.candour.engine.cases;
 
-import org.candour.domain.journal.AuditEvent;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +8,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -139,8 +138,8 @@ public final class CaseEventValidator {
     } else if (event instanceof LearningEvent learningEvent) {
       new LearningValidator(context, caseFile, readership, result).validate(learningEvent);
     } else if (event instanceof AuditEvent auditEvent) {
- AuditValidator.validate(auditEvent, context, caseFile, result);
- } else if (event instanceof NoteEvent noteEvent) {
+      AuditValidator.validate(auditEvent, context, caseFile, result);
+    } else if (event instanceof NoteEvent noteEvent) {
       NoteValidator.validate(noteEvent, context, caseFile, readership, result);
     } else if (event instanceof AccessEvent accessEvent) {
       new CaseAccessValidator(context, caseFile, result).validate(accessEvent);

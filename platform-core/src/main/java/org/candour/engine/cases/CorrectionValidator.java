@@ -1,7 +1,5 @@
 package org.candour.engine.cases;
 
-import org.candour.domain.journal.AuditEvent;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +7,7 @@ import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent.GoesByVersion;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
@@ -111,7 +110,9 @@ final class CorrectionValidator {
       return;
     }
     if (event instanceof AuditEvent) {
-      result.addViolation(Reason.integrity("place", "An audit cannot be corrected in the history.").withRemedy("Make the change under “Audit” instead."));
+      result.addViolation(
+          Reason.integrity("place", "An audit cannot be corrected in the history.")
+              .withRemedy("Make the change under “Audit” instead."));
       return;
     }
     if (event instanceof FamilyEvent) {

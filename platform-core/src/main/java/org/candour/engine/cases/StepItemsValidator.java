@@ -29,7 +29,9 @@ record StepItemsValidator(CaseContext context, CaseFile caseFile, ValidationResu
               .withRemedy("Record it " + where + "."));
     }
     if (items.isFor(ForEach.URGENT_CONCERN)) {
-      result.addViolation(Reason.integrity("step", "“" + step.name() + "” cannot be recorded as a whole.").withRemedy("Record what was done about each concern under “Audit”."));
+      result.addViolation(
+          Reason.integrity("step", "“" + step.name() + "” cannot be recorded as a whole.")
+              .withRemedy("Record what was done about each concern under “Audit”."));
     }
     items.people().ifPresent(list -> validatePeople(step, option, list));
     if (items.makesPlan()) {

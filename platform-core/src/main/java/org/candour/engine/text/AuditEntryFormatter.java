@@ -19,14 +19,17 @@ record AuditEntryFormatter(CaseNames names) {
       return EntryText.of("Grades moderated: " + agency(moderated.agency()));
     }
     if (event instanceof AuditEvent.AuditConcernRaised concern) {
-      return EntryText.of("Urgent concern raised: " + agency(concern.agency()) + about(concern.subject()));
+      return EntryText.of(
+          "Urgent concern raised: " + agency(concern.agency()) + about(concern.subject()));
     }
     return event instanceof AuditEvent.AuditConcernUpdated update
         ? EntryText.of("Urgent concern updated", "It was raised in entry " + update.concern() + ".")
         : EntryText.of("Audit questions set");
   }
 
-  private String agency(String id) { return FrameworkNames.agency(names.framework(), id); }
+  private String agency(String id) {
+    return FrameworkNames.agency(names.framework(), id);
+  }
 
   private static String about(String subject) {
     return subject.equals(AuditSubject.SELF) ? "" : ", " + AuditSubject.label(subject);

@@ -1,8 +1,5 @@
 package org.candour.engine.text;
 
-import org.candour.domain.journal.AuditEvent;
-import org.candour.engine.audit.AuditFields;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +12,7 @@ import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryMetadata;
@@ -28,6 +26,7 @@ import org.candour.domain.quorum.vote.Vote;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.audit.AuditFields;
 import org.candour.engine.contacts.ContactFields;
 
 /**

@@ -1,10 +1,9 @@
 package org.candour.engine.text;
 
-import org.candour.domain.journal.AuditEvent;
-
 import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
@@ -65,9 +64,9 @@ final class CaseEventFormatter {
       return new LearningEntryFormatter(names).text(learningEvent);
     }
     if (event instanceof AuditEvent auditEvent) {
- return new AuditEntryFormatter(names).text(auditEvent);
- }
- if (event instanceof NoteEvent) {
+      return new AuditEntryFormatter(names).text(auditEvent);
+    }
+    if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");
     }
     if (event instanceof AccessEvent accessEvent) {

@@ -1,7 +1,5 @@
 package org.candour.application.journal;
 
-import org.candour.domain.journal.AuditEvent;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -61,6 +59,7 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.journal.AttendanceEvent.Departed;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
 import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.BusinessEvent.ItemClosed;
@@ -291,13 +290,13 @@ class JournalFormatTest {
         new CommentEvent.DraftCirculated(
             "review-1", "report", 2, Set.of("panel"), LocalDate.of(2026, 3, 20), ANSWERS),
         new AuditEvent.AuditQuestionsSet("review-1", ANSWERS),
-new AuditEvent.AuditSubjectRecorded("review-1", "subject-1", ANSWERS),
-new AuditEvent.AuditSubjectRemoved("review-1", "subject-1"),
-new AuditEvent.AuditFormSent("review-1", "police", "subject-1", ANSWERS),
-new AuditEvent.AuditModerated("review-1", "police", ANSWERS),
-new AuditEvent.AuditConcernRaised("review-1", "police", "subject-1", ANSWERS),
-new AuditEvent.AuditConcernUpdated("review-1", 7, ANSWERS),
-new CommentEvent.DraftCommented(
+        new AuditEvent.AuditSubjectRecorded("review-1", "subject-1", ANSWERS),
+        new AuditEvent.AuditSubjectRemoved("review-1", "subject-1"),
+        new AuditEvent.AuditFormSent("review-1", "police", "subject-1", ANSWERS),
+        new AuditEvent.AuditModerated("review-1", "police", ANSWERS),
+        new AuditEvent.AuditConcernRaised("review-1", "police", "subject-1", ANSWERS),
+        new AuditEvent.AuditConcernUpdated("review-1", 7, ANSWERS),
+        new CommentEvent.DraftCommented(
             "review-1", "report", 2, Optional.of("police"), false, ANSWERS),
         new CommentEvent.CommentAnswered("review-1", "report", 7, true, ANSWERS),
         new PublicationEvent.ReleasePrepared(

@@ -41,7 +41,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       return submit(action, run.businessUnitMember(), new ReviewEvent.FactsRecorded(say.facts()));
     }
     if (command instanceof ExampleCommand.Involve involve) {
- new ExampleAudit(this, action).prepare();
+      new ExampleAudit(this, action).prepare();
       return submit(
           action,
           run.businessUnitMember(),
@@ -258,7 +258,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     Optional<String> answer = otherDo.answer().or(() -> firstAnswer(step));
     supplyDocuments(action, step, answer.orElse(""), agency, otherDo.answers());
     agency.ifPresent(id -> new ExampleAudit(this, action).supplyForms(step, id));
- ExampleLists lists = new ExampleLists(this, action);
+    ExampleLists lists = new ExampleLists(this, action);
     lists.supplyPlan(step, answer.orElse(""), otherDo.answers());
     if (step.items().people().isPresent() && answer.equals(firstAnswer(step))) {
       return submit(

@@ -40,9 +40,9 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     FAMILY_MEMBER,
     PRACTITIONER,
     PROMISE,
- SUBJECT,
- URGENT_CONCERN,
- RECOMMENDATION,
+    SUBJECT,
+    URGENT_CONCERN,
+    RECOMMENDATION,
     ACTION,
     ACCEPTED_ACTION,
     COMPLETED_ACTION,
@@ -79,8 +79,8 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
                   run().today().plusWeeks(1),
                   Map.of(ContactFields.PROMISE, INVENTED)));
       case SUBJECT -> new ExampleAudit(runner, action).addSubject();
- case URGENT_CONCERN -> new ExampleAudit(runner, action).raiseConcern();
- case RECOMMENDATION -> recommend();
+      case URGENT_CONCERN -> new ExampleAudit(runner, action).raiseConcern();
+      case RECOMMENDATION -> recommend();
       case ACTION -> agreeAction();
       case ACCEPTED_ACTION ->
           submit(

@@ -1,49 +1,74 @@
 package org.candour.config.lint;
 
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.config.error.FrameworkError;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditRules;
-import org.candour.domain.framework.Framework;
-import org.candour.config.error.FrameworkError;
-import java.util.List;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
-import java.util.Set;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
-import java.util.stream.Stream;
 
 /** Reports an audit that agencies could not answer, and urgent concerns outside an audit. */
 final class AuditCheck implements SemanticChecks.Check {
   @Override
   public Stream<SemanticChecks.Violation> of(Framework framework) {
     List<SemanticChecks.Violation> found = new ArrayList<>();
-    for (ReviewType type : Stream.concat(framework.reviews().values().stream(), framework.ofCase().stream()).toList()) {
+    for (ReviewType type :
+        Stream.concat(framework.reviews().values().stream(), framework.ofCase().stream())
+            .toList()) {
       String path = type.isOfCase() ? "case duties" : "reviews." + type.id();
       if (type.audit().isEmpty()) {
-        type.steps().stream().filter(step -> step.items().isFor(StepItems.ForEach.URGENT_CONCERN))
-            .forEach(step -> found.add(clash(path, (type.isOfCase() ? "" : "steps.") + step.id(), "for each: urgent concern", "anything but an audit")));
+        type.steps().stream()
+            .filter(step -> step.items().isFor(StepItems.ForEach.URGENT_CONCERN))
+            .forEach(
+                step ->
+                    found.add(
+                        clash(
+                            path,
+                            (type.isOfCase() ? "" : "steps.") + step.id(),
+                            "for each: urgent concern",
+                            "anything but an audit")));
         continue;
       }
       AuditRules audit = type.audit().get();
       if (type.step(audit.returns()).filter(AuditCheck::isCompletedByForms).isEmpty()) {
-        found.add(clash(path, "audit.answered at", "answered at: " + audit.returns(),
-            "anything but a duty of each involved agency that has no options, required questions or manager’s approval"));
+        found.add(
+            clash(
+                path,
+                "audit.answered at",
+                "answered at: " + audit.returns(),
+                "anything but a duty of each involved agency that has no options, required questions or manager’s approval"));
       }
       if (Set.copyOf(audit.grades()).size() < Math.max(2, audit.grades().size())
-          && audit.questions().stream().anyMatch(standard -> standard.question().kind() == AuditQuestion.Kind.GRADED)) {
-        found.add(clash(path, "audit.grades", "answered with: grade", "fewer than 2 grades, or a grade that is listed twice"));
+          && audit.questions().stream()
+              .anyMatch(standard -> standard.question().kind() == AuditQuestion.Kind.GRADED)) {
+        found.add(
+            clash(
+                path,
+                "audit.grades",
+                "answered with: grade",
+                "fewer than 2 grades, or a grade that is listed twice"));
       }
     }
     return found.stream();
   }
 
   private static boolean isCompletedByForms(Step step) {
-    return step instanceof Step.Obligation duty && duty.owner() instanceof Owner.EachInvolvedAgency && duty.answers().isEmpty()
-        && !duty.agreedFirst() && duty.asks().stream().allMatch(question -> question.rule().isEmpty());
+    return step instanceof Step.Obligation duty
+        && duty.owner() instanceof Owner.EachInvolvedAgency
+        && duty.answers().isEmpty()
+        && !duty.agreedFirst()
+        && duty.asks().stream().allMatch(question -> question.rule().isEmpty());
   }
 
-  private static SemanticChecks.Violation clash(String path, String key, String setting, String with) {
-    return new SemanticChecks.Violation(List.of(path + "." + key, path), FrameworkError.Kind.NOT_TOGETHER, List.of(setting, with));
+  private static SemanticChecks.Violation clash(
+      String path, String key, String setting, String with) {
+    return new SemanticChecks.Violation(
+        List.of(path + "." + key, path), FrameworkError.Kind.NOT_TOGETHER, List.of(setting, with));
   }
 }

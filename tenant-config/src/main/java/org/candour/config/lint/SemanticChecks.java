@@ -45,7 +45,7 @@ public final class SemanticChecks {
           new ReportCheck(),
           new MatterCheck(),
           new PeriodReportCheck(),
- new AuditCheck(),
+          new AuditCheck(),
           new PublicationCheck(),
           new ChronologyFieldCheck(),
           new DocumentCheck(),

@@ -1,7 +1,5 @@
 package org.candour.config.parser;
 
-import org.candour.domain.rule.Rule;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +16,7 @@ import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.rule.Rule;
 
 /** Parses the keys that make a review type a matter. */
 record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
@@ -35,7 +34,8 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
           ACTIONS,
           "period report",
           AUDIT,
-          DIARY, AuditParser.KEY);
+          DIARY,
+          AuditParser.KEY);
 
   Optional<MatterType> matter(YamlSection section, Rule rule) {
     boolean matter = section.flag("matter", false);
@@ -64,7 +64,7 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             section.flag(ACTIONS, false),
             section.subsection("period report", new PeriodReportParser(context)::report),
             scrutiny(section),
- section.subsection(AuditParser.KEY, new AuditParser(context, rule)::rules));
+            section.subsection(AuditParser.KEY, new AuditParser(context, rule)::rules));
     if (!matter) {
       KEYS.stream()
           .filter(section::peek)

@@ -16,7 +16,7 @@ record StepItemsParser(FrameworkParseContext context) {
           .and("family member", ForEach.FAMILY_MEMBER)
           .and("practitioner", ForEach.PRACTITIONER)
           .and("promise", ForEach.PROMISE)
-.and("urgent concern", ForEach.URGENT_CONCERN)
+          .and("urgent concern", ForEach.URGENT_CONCERN)
           .and("action", ForEach.ACTION)
           .and("completed action", ForEach.COMPLETED_ACTION)
           .and("unchanged result", ForEach.UNCHANGED_RESULT);

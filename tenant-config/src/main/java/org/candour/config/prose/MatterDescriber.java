@@ -1,9 +1,8 @@
 package org.candour.config.prose;
 
-import org.candour.domain.pathway.AuditRules;
-
 import java.util.List;
 import org.candour.domain.form.Field;
+import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
@@ -17,7 +16,9 @@ record MatterDescriber(ReviewType type, MatterType matter) {
     say(
         clauses,
         "matter",
-        matter.audit().filter(AuditRules::hasSubjects).isPresent() ? "This is partnership business, and is not counted as a case." : "This is partnership business. It is about no person and is not counted as a case.");
+        matter.audit().filter(AuditRules::hasSubjects).isPresent()
+            ? "This is partnership business, and is not counted as a case."
+            : "This is partnership business. It is about no person and is not counted as a case.");
     say(clauses, "reference prefix", "Its references begin with " + matter.prefix() + ".");
     say(
         clauses,
@@ -69,8 +70,10 @@ record MatterDescriber(ReviewType type, MatterType matter) {
           "scrutiny diary",
           "It holds each scrutineer’s private diary of meetings observed and one-to-ones.");
     }
-    matter.audit().ifPresent(audit -> new AuditDescriber(type, audit).addTo(clauses.forKey("audit")));
- if (matter.holdsMeetingActions()) {
+    matter
+        .audit()
+        .ifPresent(audit -> new AuditDescriber(type, audit).addTo(clauses.forKey("audit")));
+    if (matter.holdsMeetingActions()) {
       say(
           clauses,
           "holds meeting actions",

@@ -88,8 +88,9 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
       case FAMILY_MEMBER ->
           "This is recorded for each member of the family, or the reason why not.";
       case PRACTITIONER -> "This is recorded for each practitioner, or the reason why not.";
-      case URGENT_CONCERN -> "This is needed for each urgent concern that an agency raises, on the same day.";
- case PROMISE -> "This is needed for each promise to the family, by the date promised.";
+      case URGENT_CONCERN ->
+          "This is needed for each urgent concern that an agency raises, on the same day.";
+      case PROMISE -> "This is needed for each promise to the family, by the date promised.";
       case ACTION ->
           "This is completed when the owner of every action has accepted it or reported on it.";
       case COMPLETED_ACTION ->

@@ -1,16 +1,16 @@
 package org.candour.web.audit;
 
-import org.candour.engine.audit.Audit;
-import org.candour.domain.pathway.AuditQuestion;
-import org.candour.engine.audit.AuditSubject;
-import org.candour.application.audit.AuditView;
 import java.math.BigDecimal;
-import org.candour.application.request.Caller;
-import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.Link;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.audit.AuditView;
+import org.candour.application.request.Caller;
+import org.candour.domain.pathway.AuditQuestion;
+import org.candour.engine.audit.Audit;
+import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.audit.UrgentConcern;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 
 /**
@@ -21,9 +21,25 @@ import org.candour.web.common.Urls;
  * @param columns the headings of the grid
  * @param gradeShown the question whose grade the grid shows for each subject; empty if none
  */
-public record AuditPage(CaseHeader head, AuditUrls urls, boolean hasSubjects, boolean sent, boolean edits, boolean showsConcerns, long openConcerns,
-    List<String> missing, String requestUrl, List<OwnForms> own, List<AuditSubject> subjects, boolean readsAll, String progress,
-    List<Link> columns, List<Row> grid, String gradeShown, List<Link> otherGrades, List<QuestionSummary> questions) {
+public record AuditPage(
+    CaseHeader head,
+    AuditUrls urls,
+    boolean hasSubjects,
+    boolean sent,
+    boolean edits,
+    boolean showsConcerns,
+    long openConcerns,
+    List<String> missing,
+    String requestUrl,
+    List<OwnForms> own,
+    List<AuditSubject> subjects,
+    boolean readsAll,
+    String progress,
+    List<Link> columns,
+    List<Row> grid,
+    String gradeShown,
+    List<Link> otherGrades,
+    List<QuestionSummary> questions) {
 
   /**
    * The forms of an agency that the reader answers for.
@@ -36,10 +52,22 @@ public record AuditPage(CaseHeader head, AuditUrls urls, boolean hasSubjects, bo
   public record Row(Link agency, String status, List<Cell> cells) {}
 
   /** A form, or one answer in it. The link and the note may be empty. */
-  public record Cell(String subject, String text, String href, String note, boolean outstanding, boolean concern) {}
+  public record Cell(
+      String subject,
+      String text,
+      String href,
+      String note,
+      boolean outstanding,
+      boolean concern) {}
 
   /** A question, with the count for each grade or a sentence about its answers. */
-  public record QuestionSummary(int number, String text, String kind, String href, String summary, List<AuditView.GradeCount> counts) {}
+  public record QuestionSummary(
+      int number,
+      String text,
+      String kind,
+      String href,
+      String summary,
+      List<AuditView.GradeCount> counts) {}
 
   static AuditPage of(AuditView view, String gradeWanted) {
     Audit audit = view.audit();
@@ -47,72 +75,181 @@ public record AuditPage(CaseHeader head, AuditUrls urls, boolean hasSubjects, bo
     Caller caller = view.caseView().caller();
     boolean hasSubjects = audit.rules().hasSubjects();
     List<AuditQuestion> graded = audit.gradedQuestions();
-    Optional<AuditQuestion> shown = graded.stream().filter(question -> question.id().equals(gradeWanted)).findFirst()
-        .or(() -> graded.stream().findFirst()).filter(question -> hasSubjects);
+    Optional<AuditQuestion> shown =
+        graded.stream()
+            .filter(question -> question.id().equals(gradeWanted))
+            .findFirst()
+            .or(() -> graded.stream().findFirst())
+            .filter(question -> hasSubjects);
     return new AuditPage(
-        CaseHeader.of(view.caseView(), "/audit"), urls, hasSubjects, audit.isSent(), view.lead() && !caller.closed(),
-        audit.isSent() && (view.lead() || !audit.concerns().isEmpty() || view.agencies().stream().anyMatch(AuditView.Party::own)),
+        CaseHeader.of(view.caseView(), "/audit"),
+        urls,
+        hasSubjects,
+        audit.isSent(),
+        view.lead() && !caller.closed(),
+        audit.isSent()
+            && (view.lead()
+                || !audit.concerns().isEmpty()
+                || view.agencies().stream().anyMatch(AuditView.Party::own)),
         audit.concerns().stream().filter(UrgentConcern::isOpen).count(),
         audit.missing(),
         caller.inBusinessUnit() && !caller.closed() && audit.missing().isEmpty()
-            ? CaseHeader.url(caller, view.caseView().reference()) + Urls.of("reviews", view.review().review(), "agencies") + "?step=" + Urls.encode(audit.rules().returns()) : "",
-        view.agencies().stream().filter(AuditView.Party::own)
-            .map(agency -> new OwnForms(agency.name(), agency.owes() && audit.unanswered(agency.id()).isEmpty(), forms(view, agency, Optional.empty()))).toList(),
-        audit.subjects(), view.readsAll(), progress(view),
-        hasSubjects ? audit.subjects().stream().map(subject -> Link.to(subject.label(), "")).toList()
-            : graded.stream().map(question -> Link.to("Question " + number(audit, question), urls.answers(question.id()))).toList(),
-        view.agencies().stream().map(agency -> hasSubjects ? new Row(Link.to(agency.name(), ""), "", forms(view, agency, shown)) : grades(view, agency)).toList(),
+            ? CaseHeader.url(caller, view.caseView().reference())
+                + Urls.of("reviews", view.review().review(), "agencies")
+                + "?step="
+                + Urls.encode(audit.rules().returns())
+            : "",
+        view.agencies().stream()
+            .filter(AuditView.Party::own)
+            .map(
+                agency ->
+                    new OwnForms(
+                        agency.name(),
+                        agency.owes() && audit.unanswered(agency.id()).isEmpty(),
+                        forms(view, agency, Optional.empty())))
+            .toList(),
+        audit.subjects(),
+        view.readsAll(),
+        progress(view),
+        hasSubjects
+            ? audit.subjects().stream().map(subject -> Link.to(subject.label(), "")).toList()
+            : graded.stream()
+                .map(
+                    question ->
+                        Link.to("Question " + number(audit, question), urls.answers(question.id())))
+                .toList(),
+        view.agencies().stream()
+            .map(
+                agency ->
+                    hasSubjects
+                        ? new Row(Link.to(agency.name(), ""), "", forms(view, agency, shown))
+                        : grades(view, agency))
+            .toList(),
         shown.map(AuditQuestion::text).orElse(""),
-        shown.isEmpty() || graded.size() == 1 ? List.of() : graded.stream()
-            .map(question -> new Link("Question " + number(audit, question), urls.base() + "?grade=" + Urls.encode(question.id()) + "#grid", shown.get().equals(question))).toList(),
+        shown.isEmpty() || graded.size() == 1
+            ? List.of()
+            : graded.stream()
+                .map(
+                    question ->
+                        new Link(
+                            "Question " + number(audit, question),
+                            urls.base() + "?grade=" + Urls.encode(question.id()) + "#grid",
+                            shown.get().equals(question)))
+                .toList(),
         audit.questions().stream().map(question -> summary(view, question)).toList());
   }
 
-  private static int number(Audit audit, AuditQuestion question) { return audit.questions().indexOf(question) + 1; }
+  private static int number(Audit audit, AuditQuestion question) {
+    return audit.questions().indexOf(question) + 1;
+  }
 
   private static String progress(AuditView view) {
     int expected = view.agencies().size() * view.audit().topics().size();
-    int outstanding = view.agencies().stream().mapToInt(agency -> view.audit().unanswered(agency.id()).size()).sum();
-    long moderated = view.agencies().stream().filter(agency -> view.audit().moderation(agency.id()).isPresent()).count();
-    return (expected - outstanding) + " of " + expected + " received" + (view.audit().rules().hasSubjects() ? "" : ", " + moderated + " moderated");
+    int outstanding =
+        view.agencies().stream()
+            .mapToInt(agency -> view.audit().unanswered(agency.id()).size())
+            .sum();
+    long moderated =
+        view.agencies().stream()
+            .filter(agency -> view.audit().moderation(agency.id()).isPresent())
+            .count();
+    return (expected - outstanding)
+        + " of "
+        + expected
+        + " received"
+        + (view.audit().rules().hasSubjects() ? "" : ", " + moderated + " moderated");
   }
 
-  private static List<Cell> forms(AuditView view, AuditView.Party agency, Optional<AuditQuestion> grade) {
-    return view.audit().topics().stream().map(subject -> {
-      Optional<Audit.Form> form = view.audit().form(agency.id(), subject.id());
-      return new Cell(subject.title(),
-          form.map(sent -> sent.isNil() ? "Nil return" : grade.map(question -> sent.to(question).answer()).filter(text -> !text.isEmpty()).orElse("Received")).orElse("Not received"),
-          form.isPresent() || view.answersFor(agency) ? AuditUrls.of(view).form(agency.id(), subject.id()) : "", "", form.isEmpty(),
-          view.audit().concerns().stream().anyMatch(concern -> concern.isOpen() && concern.agency().equals(agency.id()) && concern.subject().equals(subject.id())));
-    }).toList();
+  private static List<Cell> forms(
+      AuditView view, AuditView.Party agency, Optional<AuditQuestion> grade) {
+    return view.audit().topics().stream()
+        .map(
+            subject -> {
+              Optional<Audit.Form> form = view.audit().form(agency.id(), subject.id());
+              return new Cell(
+                  subject.title(),
+                  form.map(
+                          sent ->
+                              sent.isNil()
+                                  ? "Nil return"
+                                  : grade
+                                      .map(question -> sent.to(question).answer())
+                                      .filter(text -> !text.isEmpty())
+                                      .orElse("Received"))
+                      .orElse("Not received"),
+                  form.isPresent() || view.answersFor(agency)
+                      ? AuditUrls.of(view).form(agency.id(), subject.id())
+                      : "",
+                  "",
+                  form.isEmpty(),
+                  view.audit().concerns().stream()
+                      .anyMatch(
+                          concern ->
+                              concern.isOpen()
+                                  && concern.agency().equals(agency.id())
+                                  && concern.subject().equals(subject.id())));
+            })
+        .toList();
   }
 
   private static Row grades(AuditView view, AuditView.Party agency) {
     Optional<Audit.Form> form = view.audit().form(agency.id(), AuditSubject.SELF);
     Optional<Audit.Form> moderation = view.audit().moderation(agency.id());
     return new Row(
-        Link.to(agency.name(), form.isPresent() || view.answersFor(agency) ? AuditUrls.of(view).form(agency.id(), AuditSubject.SELF) : ""),
+        Link.to(
+            agency.name(),
+            form.isPresent() || view.answersFor(agency)
+                ? AuditUrls.of(view).form(agency.id(), AuditSubject.SELF)
+                : ""),
         form.isEmpty() ? "Not received" : moderation.isPresent() ? "Moderated" : "Received",
-        view.audit().gradedQuestions().stream().map(question -> new Cell("", form.map(sent -> sent.to(question).answer()).orElse(""), "",
-            moderation.map(done -> done.to(question).answer()).orElse(""), false, false)).toList());
+        view.audit().gradedQuestions().stream()
+            .map(
+                question ->
+                    new Cell(
+                        "",
+                        form.map(sent -> sent.to(question).answer()).orElse(""),
+                        "",
+                        moderation.map(done -> done.to(question).answer()).orElse(""),
+                        false,
+                        false))
+            .toList());
   }
 
   static QuestionSummary summary(AuditView view, AuditQuestion question) {
     List<AuditView.Reply> replies = view.readsAll() ? view.replies(question) : List.of();
     boolean counted = !replies.isEmpty() && question.kind() == AuditQuestion.Kind.GRADED;
-    return new QuestionSummary(number(view.audit(), question), question.text(), question.kind().label(),
+    return new QuestionSummary(
+        number(view.audit(), question),
+        question.text(),
+        question.kind().label(),
         replies.isEmpty() ? "" : AuditUrls.of(view).answers(question.id()),
-        replies.isEmpty() || counted ? "" : describe(question, replies), counted ? view.counts(question) : List.of());
+        replies.isEmpty() || counted ? "" : describe(question, replies),
+        counted ? view.counts(question) : List.of());
   }
 
   private static String describe(AuditQuestion question, List<AuditView.Reply> replies) {
     long none = replies.stream().filter(reply -> reply.own().hasNoInformation()).count();
-    String answered = (replies.size() - none) + " answered" + (none == 0 ? "." : ", " + none + " with no information.");
-    List<BigDecimal> numbers = replies.stream().flatMap(reply -> reply.own().number().stream()).sorted().toList();
+    String answered =
+        (replies.size() - none)
+            + " answered"
+            + (none == 0 ? "." : ", " + none + " with no information.");
+    List<BigDecimal> numbers =
+        replies.stream().flatMap(reply -> reply.own().number().stream()).sorted().toList();
     if (question.kind() != AuditQuestion.Kind.NUMERIC || numbers.isEmpty()) {
       return answered;
     }
-    BigDecimal median = numbers.get((numbers.size() - 1) / 2).add(numbers.get(numbers.size() / 2)).divide(BigDecimal.valueOf(2));
-    return answered + " Lowest " + numbers.get(0).toPlainString() + ", median " + median.stripTrailingZeros().toPlainString() + ", highest " + numbers.get(numbers.size() - 1).toPlainString() + ".";
+    BigDecimal median =
+        numbers
+            .get((numbers.size() - 1) / 2)
+            .add(numbers.get(numbers.size() / 2))
+            .divide(BigDecimal.valueOf(2));
+    return answered
+        + " Lowest "
+        + numbers.get(0).toPlainString()
+        + ", median "
+        + median.stripTrailingZeros().toPlainString()
+        + ", highest "
+        + numbers.get(numbers.size() - 1).toPlainString()
+        + ".";
   }
 }

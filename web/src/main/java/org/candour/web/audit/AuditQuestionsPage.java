@@ -1,27 +1,35 @@
 package org.candour.web.audit;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.audit.AuditView;
 import org.candour.application.command.AuditCommand;
 import org.candour.domain.pathway.AuditQuestion;
-import org.candour.application.audit.AuditView;
-import java.util.Comparator;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Optional;
 import org.candour.web.form.Question;
-import java.util.stream.Stream;
-import java.util.UUID;
 
 /**
  * The form on which the lead writes, reorders or copies an audit's questions.
  *
  * @param earlier the audits that can be copied from, as their titles and references
  */
-public record AuditQuestionsPage(AuditUrls urls, String caption, List<Line> lines, List<AuditQuestion.Kind> kinds, String grades, List<Question.Pick> earlier, String key, ErrorSummary errors) {
+public record AuditQuestionsPage(
+    AuditUrls urls,
+    String caption,
+    List<Line> lines,
+    List<AuditQuestion.Kind> kinds,
+    String grades,
+    List<Question.Pick> earlier,
+    String key,
+    ErrorSummary errors) {
   private static final String TEXT = "text-";
   private static final String KIND = "kind-";
   private static final String POSITION = "position-";
@@ -30,25 +38,55 @@ public record AuditQuestionsPage(AuditUrls urls, String caption, List<Line> line
   private static final int SPARE = 3;
 
   /** One question's fields. A fixed one is required by the policy, and can only be moved. */
-  public record Line(String id, int number, String text, String kind, String position, boolean fixed) {}
+  public record Line(
+      String id, int number, String text, String kind, String position, boolean fixed) {}
 
-  static AuditQuestionsPage of(AuditView view, List<Question.Pick> earlier, FormData form, List<FieldError> errors) {
+  static AuditQuestionsPage of(
+      AuditView view, List<Question.Pick> earlier, FormData form, List<FieldError> errors) {
     boolean submitted = form.fields().containsKey(GRADES);
     List<Line> lines = new ArrayList<>();
     for (String id : ids(view)) {
-      Optional<AuditQuestion> stored = view.audit().questions().stream().filter(question -> question.id().equals(id)).findFirst();
-      boolean fixed = view.audit().rules().compulsory().stream().anyMatch(standard -> stored.equals(Optional.of(standard.question())));
+      Optional<AuditQuestion> stored =
+          view.audit().questions().stream()
+              .filter(question -> question.id().equals(id))
+              .findFirst();
+      boolean fixed =
+          view.audit().rules().compulsory().stream()
+              .anyMatch(standard -> stored.equals(Optional.of(standard.question())));
       int number = lines.size() + 1;
-      lines.add(submitted ? new Line(id, number, form.text(TEXT + id), form.text(KIND + id), form.text(POSITION + id), fixed)
-          : new Line(id, number, stored.map(AuditQuestion::text).orElse(""), stored.map(AuditQuestion::kind).orElse(AuditQuestion.Kind.OPEN).name(),
-              stored.isPresent() ? Integer.toString(number) : "", fixed));
+      lines.add(
+          submitted
+              ? new Line(
+                  id,
+                  number,
+                  form.text(TEXT + id),
+                  form.text(KIND + id),
+                  form.text(POSITION + id),
+                  fixed)
+              : new Line(
+                  id,
+                  number,
+                  stored.map(AuditQuestion::text).orElse(""),
+                  stored.map(AuditQuestion::kind).orElse(AuditQuestion.Kind.OPEN).name(),
+                  stored.isPresent() ? Integer.toString(number) : "",
+                  fixed));
     }
-    return new AuditQuestionsPage(AuditUrls.of(view), view.caseView().title(), lines, List.of(AuditQuestion.Kind.values()),
-        submitted ? form.text(GRADES) : String.join("\n", view.audit().grades()), earlier, UUID.randomUUID().toString(), ErrorSummary.of(errors));
+    return new AuditQuestionsPage(
+        AuditUrls.of(view),
+        view.caseView().title(),
+        lines,
+        List.of(AuditQuestion.Kind.values()),
+        submitted ? form.text(GRADES) : String.join("\n", view.audit().grades()),
+        earlier,
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(errors));
   }
 
   private static List<String> ids(AuditView view) {
-    return Stream.concat(view.audit().questions().stream().map(AuditQuestion::id), IntStream.rangeClosed(1, SPARE).mapToObj(number -> NEW + number)).toList();
+    return Stream.concat(
+            view.audit().questions().stream().map(AuditQuestion::id),
+            IntStream.rangeClosed(1, SPARE).mapToObj(number -> NEW + number))
+        .toList();
   }
 
   static List<FieldError> validate(AuditView view, FormData form) {
@@ -65,17 +103,33 @@ public record AuditQuestionsPage(AuditUrls urls, String caption, List<Line> line
   }
 
   private static Optional<AuditQuestion.Kind> kind(FormData form, String id) {
-    return Stream.of(AuditQuestion.Kind.values()).filter(kind -> form.is(KIND + id, kind.name())).findFirst();
+    return Stream.of(AuditQuestion.Kind.values())
+        .filter(kind -> form.is(KIND + id, kind.name()))
+        .findFirst();
   }
 
-  /** A question without wording is removed. One that is given another's position goes to that place. */
+  /**
+   * A question without wording is removed. One that is given another's position goes to that place.
+   */
   static AuditCommand command(AuditView view, FormData form) {
     List<String> ids = ids(view);
-    Function<String, Integer> position = id -> form.text(POSITION + id).isEmpty() ? Integer.MAX_VALUE : Integer.parseInt(form.text(POSITION + id));
+    Function<String, Integer> position =
+        id ->
+            form.text(POSITION + id).isEmpty()
+                ? Integer.MAX_VALUE
+                : Integer.parseInt(form.text(POSITION + id));
     return new AuditCommand.SetAuditQuestions(
-        ids.stream().filter(id -> !form.text(TEXT + id).isEmpty())
-            .sorted(Comparator.comparing(position).thenComparing(id -> Integer.compare(position.apply(id), ids.indexOf(id) + 1)))
-            .map(id -> new AuditCommand.Asked(Optional.of(id).filter(known -> !known.startsWith(NEW)), form.text(TEXT + id), kind(form, id).orElseThrow()))
+        ids.stream()
+            .filter(id -> !form.text(TEXT + id).isEmpty())
+            .sorted(
+                Comparator.comparing(position)
+                    .thenComparing(id -> Integer.compare(position.apply(id), ids.indexOf(id) + 1)))
+            .map(
+                id ->
+                    new AuditCommand.Asked(
+                        Optional.of(id).filter(known -> !known.startsWith(NEW)),
+                        form.text(TEXT + id),
+                        kind(form, id).orElseThrow()))
             .toList(),
         form.text(GRADES).lines().toList());
   }

@@ -22,8 +22,11 @@ enum CaseTab {
   OVERVIEW("Overview", "", view -> true, "/steps", "/timeline", "/known"),
 
   WORKSPACE("Your review", "/reviewer", view -> isReviewer(view) && CommissionView.appliesTo(view)),
-  AUDIT("Audit", "/audit", view -> view.assessment().matter().flatMap(matter -> matter.type().audit()).isPresent()),
- RETURNS("Returns", "/returns", view -> !view.isLimited()),
+  AUDIT(
+      "Audit",
+      "/audit",
+      view -> view.assessment().matter().flatMap(matter -> matter.type().audit()).isPresent()),
+  RETURNS("Returns", "/returns", view -> !view.isLimited()),
 
   FAMILY("Family and chronology", "/family", view -> !view.isLimited(), "/contacts"),
   CONTACTS("Family contact", "/contacts", CaseTab::leadsContactOnly),

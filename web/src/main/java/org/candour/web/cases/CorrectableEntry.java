@@ -1,10 +1,9 @@
 package org.candour.web.cases;
 
-import org.candour.domain.journal.AuditEvent;
-
 import java.util.Set;
 import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
+import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
@@ -62,7 +61,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
     return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
         && !(entry.what() instanceof FamilyEvent)
         && !(entry.what() instanceof ScrutinyAuditEvent)
- && !(entry.what() instanceof AuditEvent)
+        && !(entry.what() instanceof AuditEvent)
         && !(entry.what() instanceof ContactEvent.ContactDetailsRecorded)
         && !(entry.what() instanceof ContactEvent.FamilyContactNamed)
         && !corrected().withdrawn()

@@ -77,7 +77,7 @@ public class TemplateRenderer {
             ROOT + "meetings/parts.vm",
             ROOT + "matters/parts.vm",
             ROOT + "scrutiny/parts.vm",
- ROOT + "audit/parts.vm",
+            ROOT + "audit/parts.vm",
             ROOT + "admin/fields.vm",
             ROOT + "people/fields.vm",
             ROOT + "organisations/fields.vm",

@@ -14,7 +14,8 @@ import org.candour.http.IdempotencyKey;
 
 /** The submitted fields of a form, as text. Absent and blank fields are treated alike. */
 public record FormData(MultivaluedMap<String, String> fields) {
-  private static final Set<String> CONTROL_FIELDS = Set.of("csrf", "stage", "key", "page-title");
+  private static final Set<String> CONTROL_FIELDS =
+      Set.of("csrf", "stage", "key", "page-title", "as-shown");
 
   /** A value passed on to the next page in a hidden field. */
   public record HiddenField(String name, String value) {}

@@ -57,9 +57,36 @@ public record Question(
 
   /** Returns a copy with one visible row under each title, or this question if there are none. */
   public Question titled(List<String> titles) {
-    List<Entry> rows = titles.isEmpty() ? entries : entries.stream().limit(titles.size())
-        .map(entry -> new Entry(entry.number(), entry.number() + ". " + titles.get(entry.number() - 1), true, entry.asks())).toList();
-    return new Question(name, label, hint, kind, required, rule, cites, unknowable, unknown, none, saidNone, rows, options, value, parts, error);
+    List<Entry> rows =
+        titles.isEmpty()
+            ? entries
+            : entries.stream()
+                .limit(titles.size())
+                .map(
+                    entry ->
+                        new Entry(
+                            entry.number(),
+                            entry.number() + ". " + titles.get(entry.number() - 1),
+                            true,
+                            entry.asks()))
+                .toList();
+    return new Question(
+        name,
+        label,
+        hint,
+        kind,
+        required,
+        rule,
+        cites,
+        unknowable,
+        unknown,
+        none,
+        saidNone,
+        rows,
+        options,
+        value,
+        parts,
+        error);
   }
 
   /** Returns the collapsed rows. */

@@ -1,7 +1,5 @@
 package org.candour.web.returns;
 
-import org.candour.application.audit.AuditView;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -23,6 +21,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
+import org.candour.application.audit.AuditView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.NewContact;
 import org.candour.application.command.ReturnRequestCommand;

@@ -75,7 +75,10 @@ record AgencyRequestForm(RequestTarget target, Facts facts, FormData form) {
     return selectedIn(form);
   }
 
-  /** Returns the agencies that are ticked. The box for a whole group lists its ids, separated by commas. */
+  /**
+   * Returns the agencies that are ticked. The box for a whole group lists its ids, separated by
+   * commas.
+   */
   static Set<String> selectedIn(FormData form) {
     Set<String> selected = new TreeSet<>(form.all(AGENCIES));
     form.all("agency-group").forEach(group -> selected.addAll(List.of(group.split(",", -1))));

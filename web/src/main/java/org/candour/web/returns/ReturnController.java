@@ -101,7 +101,12 @@ public class ReturnController {
       @Context SecurityContext security) {
     TenantUser user = PageCallerResolver.tenantUser(partnership, security);
     ReturnView view = open(user, agency);
-    if (view.inCase().assessment().matter().flatMap(matter -> matter.type().audit()).filter(audit -> audit.returns().equals(step)).isPresent()) {
+    if (view.inCase()
+        .assessment()
+        .matter()
+        .flatMap(matter -> matter.type().audit())
+        .filter(audit -> audit.returns().equals(step))
+        .isPresent()) {
       return PageResponses.redirectTo(CaseHeader.url(view.inCase().caller(), reference) + "/audit");
     }
     return new ReturnForm(view, FormData.empty())

@@ -1,8 +1,5 @@
 package org.candour.web.returns;
 
-import java.util.stream.Stream;
-import org.candour.domain.criteria.Value;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,11 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.application.files.FileView;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.returns.ReturnView.Saved;
 import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.DefaultReturnQuestion;
@@ -244,8 +243,9 @@ public record ReturnPage(
       }
       Set<String> only = form.options().size() < 2 ? Set.of() : question.onlyFor();
       by.computeIfAbsent(only, none -> new ArrayList<>())
-          .add(question(question, form.view().isReturn(), shown, wrong)
-.titled(entryTitles(question, form.view())));
+          .add(
+              question(question, form.view().isReturn(), shown, wrong)
+                  .titled(entryTitles(question, form.view())));
     }
     return by.entrySet().stream()
         .filter(group -> !group.getValue().isEmpty())
@@ -258,10 +258,22 @@ public record ReturnPage(
         .toList();
   }
 
-  /** Returns the text of each entry that a repeating question answers, such as an audit's questions. */
+  /**
+   * Returns the text of each entry that a repeating question answers, such as an audit's questions.
+   */
   private static List<String> entryTitles(PathwayQuestion question, ReturnView view) {
-    return question.each().stream().flatMap(fact -> view.inCase().assessment().facts().of(fact.id()).open() instanceof Value.Rows rows
-        ? rows.rows().stream().map(row -> row.size() == 1 ? row.values().iterator().next().words() : fact.words(row)) : Stream.<String>empty()).toList();
+    return question.each().stream()
+        .flatMap(
+            fact ->
+                view.inCase().assessment().facts().of(fact.id()).open() instanceof Value.Rows rows
+                    ? rows.rows().stream()
+                        .map(
+                            row ->
+                                row.size() == 1
+                                    ? row.values().iterator().next().words()
+                                    : fact.words(row))
+                    : Stream.<String>empty())
+        .toList();
   }
 
   /** A required question is marked as such, without the rule that requires it. */

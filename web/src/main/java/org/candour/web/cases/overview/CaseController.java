@@ -1,7 +1,5 @@
 package org.candour.web.cases.overview;
 
-import org.candour.application.audit.AuditView;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;

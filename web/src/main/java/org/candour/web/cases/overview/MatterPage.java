@@ -32,7 +32,7 @@ public record MatterPage(
     List<String> factors,
     List<Score> scores,
     String reportHref,
- boolean audit) {
+    boolean audit) {
   /** The page of a reader who sees the whole matter. */
   public record Full(MatterPage matter, CasePage overview, List<Link> actions) {}
 
@@ -81,7 +81,7 @@ public record MatterPage(
                 + "?reference="
                 + Urls.encode(matter.reference())
             : "",
- type.audit().isPresent());
+        type.audit().isPresent());
   }
 
   private static Detail detail(MatterView.Answer answer, Caller caller, Set<String> openable) {

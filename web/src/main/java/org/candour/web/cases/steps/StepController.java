@@ -1,8 +1,5 @@
 package org.candour.web.cases.steps;
 
-import org.candour.engine.assessment.ReviewStatus;
-import org.candour.domain.pathway.StepItems;
-
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -30,6 +27,8 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.StepItems;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
@@ -135,10 +134,18 @@ public class StepController {
 
   /** Returns the page of the list that completes this step, if one does. */
   private Optional<String> listUrl(CaseView view) {
-    if (view.assessment().review(review).map(ReviewStatus::type).filter(type -> type.audit().filter(audit -> audit.returns().equals(step)).isPresent()).isPresent()) {
+    if (view.assessment()
+        .review(review)
+        .map(ReviewStatus::type)
+        .filter(type -> type.audit().filter(audit -> audit.returns().equals(step)).isPresent())
+        .isPresent()) {
       return Optional.of(CaseHeader.url(view.caller(), reference) + "/audit");
     }
-    if (view.assessment().review(review).flatMap(found -> found.type().step(step)).filter(found -> found.items().isFor(StepItems.ForEach.URGENT_CONCERN)).isPresent()) {
+    if (view.assessment()
+        .review(review)
+        .flatMap(found -> found.type().step(step))
+        .filter(found -> found.items().isFor(StepItems.ForEach.URGENT_CONCERN))
+        .isPresent()) {
       return Optional.of(CaseHeader.url(view.caller(), reference) + "/audit/concerns");
     }
     return view.assessment()

@@ -49,7 +49,7 @@ public class StaticFileServlet extends HttpServlet {
           "family",
           "report",
           "commission",
- "audit",
+          "audit",
           "meetings",
           "publication",
           "pathway",

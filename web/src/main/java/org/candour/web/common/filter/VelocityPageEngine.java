@@ -20,6 +20,7 @@ import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.savedforms.EditFormStamper;
 import org.candour.web.common.savedforms.FormInputRestorer;
 import org.candour.web.sandbox.note.SandboxBanner;
 
@@ -48,8 +49,12 @@ public class VelocityPageEngine implements ViewEngine {
     model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
     model.put("sandbox", SandboxBanner.of(request));
     try {
-      String page = restorer.refill(templates.render(context.getView(), model), request);
+
       boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
+      String page =
+          restorer.refill(
+              EditFormStamper.stamp(templates.render(context.getView(), model), done, request),
+              request);
       page =
           restorer.addBackUrl(page, done, request, context.getResponse(HttpServletResponse.class));
       context.getOutputStream().write(page.getBytes(StandardCharsets.UTF_8));

@@ -86,10 +86,15 @@ public class FormInputRestorer {
                 refilledForm.left(),
                 "files",
                 SavedForms.files(form)));
-    int main = refilledForm.page().indexOf(CONTENT);
+    return withNotice(refilledForm.page(), note);
+  }
+
+  /** Puts a notice at the top of a page's content. */
+  static String withNotice(String page, String notice) {
+    int main = page.indexOf(CONTENT);
     return main < 0
-        ? refilledForm.page()
-        : new StringBuilder(refilledForm.page()).insert(main + CONTENT.length(), note).toString();
+        ? page
+        : new StringBuilder(page).insert(main + CONTENT.length(), notice).toString();
   }
 
   /** Returns the values that look like free text, meaning those that contain whitespace. */

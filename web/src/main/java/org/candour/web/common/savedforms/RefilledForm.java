@@ -38,7 +38,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
    * Hidden fields restored as submitted: the fingerprints of the values that the saved input was
    * based on, which may have changed since.
    */
-  private static final Set<String> RESTORED_HIDDEN_FIELDS = Set.of("shown");
+  private static final Set<String> RESTORED_HIDDEN_FIELDS = Set.of("shown", FormBaseline.FIELD);
 
   private static final Set<String> TICKED = Set.of("radio", "checkbox");
 
@@ -48,7 +48,24 @@ record RefilledForm(String page, boolean placed, List<String> left) {
    * @param here the page's URL, to which a form without an action posts
    */
   static RefilledForm of(String page, String here, SavedForm savedForm) {
-    return new Filler(here, savedForm).fill(page);
+    Filler filler = new Filler(savedForm.fields());
+    String filled =
+        FORM.matcher(page)
+            .replaceAll(m -> Matcher.quoteReplacement(filler.form(m, here, savedForm)));
+    return new RefilledForm(filled, filler.placed, filler.left());
+  }
+
+  /** Puts input into one form, whose hidden fields all stay as they are. */
+  static RefilledForm ofFields(String form, Map<String, List<String>> input) {
+    Map<String, List<String>> visible = new LinkedHashMap<>(input);
+    visible
+        .keySet()
+        .removeIf(
+            name ->
+                name.equals(RawPostedForm.TITLE)
+                    || form.contains("type=\"hidden\" name=\"" + name + "\""));
+    Filler filler = new Filler(visible);
+    return new RefilledForm(filler.fields(form), true, filler.left());
   }
 
   /** Returns whether the page has a form that posts to this URL. */
@@ -64,36 +81,36 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
   /** Fills one page and tracks which fields it has restored. */
   private static final class Filler {
-    private final String here;
-    private final SavedForm saved;
+    private final Map<String, List<String>> saved;
     private final Set<String> names = new HashSet<>();
     private final Map<String, Integer> times = new HashMap<>();
     private boolean placed;
 
-    Filler(String here, SavedForm saved) {
-      this.here = here;
+    Filler(Map<String, List<String>> saved) {
       this.saved = saved;
     }
 
-    RefilledForm fill(String page) {
-      String filled = FORM.matcher(page).replaceAll(m -> Matcher.quoteReplacement(form(m)));
-      Map<String, List<String>> rest = new LinkedHashMap<>(saved.fields());
+    List<String> left() {
+      Map<String, List<String>> rest = new LinkedHashMap<>(saved);
       rest.keySet().removeAll(names);
-      return new RefilledForm(filled, placed, FormInputRestorer.freeTexts(rest));
+      return FormInputRestorer.freeTexts(rest);
     }
 
-    private String form(MatchResult form) {
-      if (!postsTo(saved.address(), here, attributes(form.group(1)))) {
+    String form(MatchResult form, String here, SavedForm savedForm) {
+      if (!postsTo(savedForm.address(), here, attributes(form.group(1)))) {
         return form.group();
       }
       placed = true;
-      String fields =
-          FIELD.matcher(form.group(2)).replaceAll(m -> Matcher.quoteReplacement(field(m)));
       return "<form"
-          + with(attributes(form.group(1)), "action", saved.address() + "?kept=" + saved.id())
+          + with(
+              attributes(form.group(1)), "action", savedForm.address() + "?kept=" + savedForm.id())
           + ">"
-          + fields
+          + fields(form.group(2))
           + "</form>";
+    }
+
+    String fields(String html) {
+      return FIELD.matcher(html).replaceAll(m -> Matcher.quoteReplacement(field(m)));
     }
 
     private String field(MatchResult field) {
@@ -109,7 +126,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
       String name = attributes.getOrDefault("name", "");
       String type = attributes.getOrDefault("type", "text");
       if ((SKIPPED_INPUT_TYPES.contains(type) && !RESTORED_HIDDEN_FIELDS.contains(name))
-          || (!saved.fields().containsKey(name) && !"checkbox".equals(type))) {
+          || (!saved.containsKey(name) && !"checkbox".equals(type))) {
         return tag;
       }
       names.add(name);
@@ -125,7 +142,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
     private String textarea(String whole, String attributes) {
       String name = attributes(attributes).getOrDefault("name", "");
-      if (!saved.fields().containsKey(name)) {
+      if (!saved.containsKey(name)) {
         return whole;
       }
       names.add(name);
@@ -138,7 +155,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
 
     private String select(String whole, String attributes, String options) {
       String name = attributes(attributes).getOrDefault("name", "");
-      if (!saved.fields().containsKey(name)) {
+      if (!saved.containsKey(name)) {
         return whole;
       }
       names.add(name);
@@ -156,7 +173,7 @@ record RefilledForm(String page, boolean placed, List<String> left) {
     }
 
     private List<String> savedValues(String name) {
-      return saved.fields().getOrDefault(name, List.of());
+      return saved.getOrDefault(name, List.of());
     }
 
     /** Returns the next saved value for the name, so that repeated fields are filled in order. */

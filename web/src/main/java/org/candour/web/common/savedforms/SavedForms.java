@@ -131,6 +131,11 @@ public class SavedForms {
     Map<String, List<String>> all = new LinkedHashMap<>(form.fields());
     all.put(RawPostedForm.TOKEN, List.of(token));
     all.put(RawPostedForm.TITLE, List.of(form.title()));
+    return encode(all);
+  }
+
+  /** Returns fields as a URL-encoded body. */
+  static byte[] encode(Map<String, List<String>> all) {
     return all.entrySet().stream()
         .flatMap(
             field ->

@@ -1,0 +1,128 @@
+package org.candour.deploy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+import org.jsoup.nodes.FormElement;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Makes the same check of each kind of form that edits stored values, whichever way it is
+ * protected.
+ */
+@DisplayName("A form that was opened earlier")
+class StaleFormsIT extends AbstractHttpTestCase {
+  private final RawHttpUser unit = businessUnit().waitingForRateLimits();
+
+  @Test
+  void does_not_undo_a_change_to_a_meeting_or_a_case() {
+    String meeting =
+        "/p/mk-together/meetings/lcrp/"
+            + last(
+                done(
+                        unit,
+                        MK + "/bodies/lcrp/meetings",
+                        "{'startsAt': '" + LocalDate.now(LONDON) + "', 'mode': 'in-room'}")
+                    .header("Location")
+                    .orElseThrow());
+
+    assertKept(meeting, "where-owen-pritchard", "room");
+    assertKept(meeting, "link", "https://meet.example.org/changed");
+    assertKept(refer(unit, "Invented.") + "/facts", "fact-subject-name", "Sam Reed");
+  }
+
+  @Test
+  void does_not_undo_a_change_to_an_organisation_or_an_audit() {
+    String name = "School " + UUID.randomUUID();
+    String organisation =
+        done(
+                unit,
+                MK + "/organisations/entries",
+                "{'do': 'add-organisation', 'agency': 'education', 'name': '" + name + "'}")
+            .body()
+            .replaceFirst("(?s).*?\"id\":\"([^\"]+)\".*", "$1");
+    String audit =
+        last(
+            done(
+                    unit,
+                    MK + "/matters/section-11-audit",
+                    "{'answers': {'title': 'Invented', 'assessments-due': '"
+                        + LocalDate.now(LONDON).plusDays(9)
+                        + "'}}")
+                .header("Location")
+                .orElseThrow());
+
+    assertKept(
+        "/p/mk-together/organisations/details?organisation=" + organisation,
+        "location",
+        "Leafield");
+    assertKept(
+        "/p/mk-together/cases/" + audit + "/audit/questions",
+        "text-training",
+        "Staff are trained.");
+  }
+
+  @Test
+  void asks_before_replacing_a_change_to_the_same_answer() {
+    String page = "/p/mk-together/letterhead";
+    FormElement stale = open(page, "telephone");
+    submit(stale, Map.of("telephone", "01632 960 801"));
+
+    RawHttpResponse conflict = submit(stale, Map.of("telephone", "01632 960 802"));
+
+    assertSays(409, "01632 960 801", conflict);
+    submit(form(conflict, "telephone"), Map.of());
+    assertThat(values(open(page, "telephone"))).containsEntry("telephone", "01632 960 802");
+    submit(open(page, "telephone"), Map.of("telephone", values(stale).get("telephone")));
+  }
+
+  /** Changes a field in one copy of a form, then submits an older copy as it is. */
+  private void assertKept(String page, String field, String value) {
+    FormElement stale = open(page, field);
+    assertThat(submit(open(page, field), Map.of(field, value)).status()).as(page).isIn(200, 303);
+    assertThat(values(open(page, field))).as(page).containsEntry(field, value);
+
+    assertThat(submit(stale, Map.of()).status()).as(page).isLessThan(500);
+
+    assertThat(values(open(page, field))).as(page).containsEntry(field, value);
+  }
+
+  private FormElement open(String page, String field) {
+    return form(unit.get(page), field);
+  }
+
+  private static FormElement form(RawHttpResponse page, String field) {
+    Element control =
+        Jsoup.parse(page.body()).expectFirst("form[method=post] [name=" + field + "]");
+    return (FormElement) control.closest("form");
+  }
+
+  private static Map<String, String> values(FormElement form) {
+    Map<String, String> values = new LinkedHashMap<>();
+    form.formData().forEach(field -> values.put(field.key(), field.value()));
+    return values;
+  }
+
+  private RawHttpResponse submit(FormElement form, Map<String, String> changes) {
+    Map<String, String> fields = values(form);
+    fields.putAll(changes);
+    return unit.postBody(
+        form.attr("action"),
+        fields.entrySet().stream()
+            .map(
+                field ->
+                    field.getKey()
+                        + "="
+                        + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&")));
+  }
+}

@@ -1,0 +1,156 @@
+package org.candour.web.common.savedforms;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Element;
+
+/**
+ * A rendered form that edits stored values, which its template marks with {@code data-edits}. The
+ * attribute lists the hidden fields that tell it from other forms with the same action.
+ *
+ * @param start where it begins in its page
+ * @param contentStart where its opening tag ends
+ */
+record EditForm(Element element, int start, int contentStart, int end) {
+  private static final Pattern FORM =
+      Pattern.compile("(<form\\b[^>]*\\sdata-edits\\b[^>]*>).*?</form>", Pattern.DOTALL);
+
+  /**
+   * A control marked {@code data-not-stored} is about the submission itself, and is left as it was
+   * sent.
+   */
+  private static final String CONTROLS =
+      ":is(input, textarea, select)[name]:not([type=hidden], [type=submit], [type=file], [disabled], [data-not-stored])";
+
+  static List<EditForm> in(String page) {
+    return !page.contains("data-edits")
+        ? List.of()
+        : FORM.matcher(page)
+            .results()
+            .map(
+                form ->
+                    new EditForm(
+                        Jsoup.parseBodyFragment(form.group()).expectFirst("form"),
+                        form.start(),
+                        form.end(1),
+                        form.end()))
+            .toList();
+  }
+
+  /** Whether this is the form that was posted to this path with this baseline. */
+  boolean is(String path, FormBaseline baseline) {
+    return postsTo(path) && query().equals(baseline.query());
+  }
+
+  boolean postsTo(String path) {
+    String action = element.attr("action").replaceFirst("[?#].*", "");
+    return action.isEmpty() || action.equals(path);
+  }
+
+  /** Returns the values of the hidden fields that identify it. */
+  Map<String, String> identity() {
+    Map<String, String> identity = new TreeMap<>();
+    List<String> names = List.of(element.attr("data-edits").split(" ", -1));
+    element.select("input[type=hidden]").stream()
+        .filter(input -> names.contains(input.attr("name")))
+        .forEach(input -> identity.putIfAbsent(input.attr("name"), input.val()));
+    return identity;
+  }
+
+  String query() {
+    return identity().entrySet().stream()
+        .map(
+            field ->
+                field.getKey() + "=" + URLEncoder.encode(field.getValue(), StandardCharsets.UTF_8))
+        .collect(Collectors.joining("&"));
+  }
+
+  boolean hasBaseline() {
+    return element.selectFirst("input[name=" + FormBaseline.FIELD + "]") != null;
+  }
+
+  FormBaseline baseline() {
+    return FormBaseline.of(query(), values());
+  }
+
+  /**
+   * Returns what a browser would submit for each control. A group with nothing selected has no
+   * values.
+   */
+  Map<String, List<String>> values() {
+    Map<String, List<String>> values = new LinkedHashMap<>();
+    for (Element control : element.select(CONTROLS)) {
+      List<String> own = values.computeIfAbsent(control.attr("name"), name -> new ArrayList<>());
+      if (control.nameIs("select")) {
+        Stream.concat(
+                control.select("option[selected]").stream(), control.select("option").stream())
+            .findFirst()
+            .ifPresent(option -> own.add(option.val()));
+      } else if (control.nameIs("textarea")) {
+        own.add(control.wholeText().replaceFirst("^\r?\n", ""));
+      } else if (!isTicked(control) || control.hasAttr("checked")) {
+        own.add(control.val());
+      }
+    }
+    return values;
+  }
+
+  private static boolean isTicked(Element control) {
+    return control.is("[type=radio], [type=checkbox]");
+  }
+
+  private List<Element> controlsOf(String question) {
+    return element.select(CONTROLS).stream()
+        .filter(control -> FormBaseline.questionOf(control.attr("name")).equals(question))
+        .toList();
+  }
+
+  /** Returns a question's wording: the legend of its group of controls, or else its label. */
+  String label(String question) {
+    List<Element> controls = controlsOf(question);
+    if (controls.isEmpty()) {
+      return "A question that has been removed";
+    }
+    String legend =
+        Optional.ofNullable(controls.get(0).closest("fieldset"))
+            .map(group -> group.selectFirst("legend"))
+            .map(Element::ownText)
+            .orElse("");
+    return Stream.of(
+            legend, controls.size() > 1 && !legend.isEmpty() ? "" : labelOf(controls.get(0)))
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(": "));
+  }
+
+  /** Returns a question's answer as the page shows it. */
+  String answer(String question) {
+    return controlsOf(question).stream()
+        .map(
+            control ->
+                control.nameIs("select")
+                    ? control.select("option[selected]").text()
+                    : !isTicked(control)
+                        ? control.val()
+                        : control.hasAttr("checked") ? labelOf(control) : "")
+        .filter(text -> !text.isEmpty())
+        .collect(Collectors.joining(" "));
+  }
+
+  private String labelOf(Element control) {
+    return element.select("label").stream()
+        .filter(label -> label.attr("for").equals(control.id()))
+        .map(Element::ownText)
+        .findFirst()
+        .orElse("");
+  }
+}
