@@ -52,7 +52,7 @@ public final class ReviewCopy {
    * Adds a review type that has a referral form and no steps, under a rule of the partnership's
    * own.
    */
-  public static Added blank(EditablePolicy policy, String name) {
+  public static Added blank(EditablePolicy policy, String name, String category) {
     Object national = policy.layout().value(NationalRuleParser.DOCUMENTS).orElse(List.of());
     Optional<String> own =
         policy.keys("documents").keySet().stream()
@@ -75,7 +75,7 @@ public final class ReviewCopy {
         Map.of("what-happened", new TreeMap<>(Map.of("name", "What happened?", "takes", "text"))));
     Map<String, Object> review = new LinkedHashMap<>();
     review.put("name", name);
-    review.put("concept", "learning review");
+    review.put("concept", category);
     review.put("rule", rule);
     review.put("says", "A case can be referred for: " + name + ".");
     review.put("cites", own.orElse(OWN_DOCUMENT));

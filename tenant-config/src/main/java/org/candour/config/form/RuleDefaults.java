@@ -14,7 +14,7 @@ import org.candour.domain.rule.Sentence;
 /** The defaults for a new rule, so that an author need only enter the setting itself. */
 public final class RuleDefaults {
   /** The numbering of a partnership's own rules where no neighbouring rule suggests another. */
-  public static final String OWN_SERIES = "LR-00";
+  public static final String OWN_SERIES = "LOCAL-00";
 
   /** The enforcement levels, with plain-language labels. */
   public static final List<PolicyFormOption> LEVELS =
@@ -72,7 +72,7 @@ public final class RuleDefaults {
         policy.rules().stream().filter(id -> !id.startsWith(NATIONAL_PREFIX)).toList();
     Optional<String> latest =
         own.stream()
-            .filter(id -> id.startsWith("LR-"))
+            .filter(id -> id.startsWith("LOCAL-"))
             .max(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
     Optional<String> cited =
         Stream.of(latest.stream(), Stream.of(series(policy, at)), own.stream().limit(1))
@@ -83,7 +83,7 @@ public final class RuleDefaults {
             .findFirst();
     return Map.of(
         RuleForm.DOCUMENT, List.of(cited.orElse(NewSourceDocument.OWN)),
-        NewSourceDocument.NAME, List.of(cited.isPresent() ? "" : "Local procedure"));
+        NewSourceDocument.NAME, List.of(cited.isPresent() ? "" : "Local procedures"));
   }
 
   /** Returns the submission with a proposed sentence, if the section needs a rule and has none. */

@@ -61,8 +61,8 @@ class BuilderFormTest {
     assertThat(review.steps())
         .extracting(Step::id)
         .containsSubsequence("send-the-pack", "decision");
-    assertThat(added.rule().id().value()).isEqualTo("LR-01");
-    assertThat(added.rule().cites().words()).isEqualTo("Local procedure");
+    assertThat(added.rule().id().value()).isEqualTo("LOCAL-01");
+    assertThat(added.rule().cites().words()).isEqualTo("Local procedures");
     assertThat(added.limits().get(0).rule().says())
         .isEqualTo("“Send the pack” is due within 3 working days of the referral.");
     assertThat(added.limits().get(0).extension()).isPresent();

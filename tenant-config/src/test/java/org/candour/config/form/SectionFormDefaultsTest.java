@@ -40,8 +40,8 @@ class SectionFormDefaultsTest {
     assertThat(
             saved(PolicySectionForm.adding(template, "bodies", "body"), Map.of("name", "Board"))
                 .keys("bodies.board"))
-        .containsEntry("rule", "LR-01")
-        .containsEntry("cites", "Local procedure")
+        .containsEntry("rule", "LOCAL-01")
+        .containsEntry("cites", "Local procedures")
         .containsEntry("quorum", "not set");
     assertThat(
             saved(

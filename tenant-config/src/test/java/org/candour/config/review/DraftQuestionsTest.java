@@ -153,7 +153,7 @@ class DraftQuestionsTest {
         .forEach(
             text ->
                 assertThat(
-                        parsed(ReviewCopy.blank(editable(text), "Near miss").text())
+                        parsed(ReviewCopy.blank(editable(text), "Near miss", "learning review").text())
                             .framework()
                             .orElseThrow()
                             .reviews()

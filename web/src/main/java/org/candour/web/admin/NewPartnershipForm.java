@@ -1,5 +1,6 @@
 package org.candour.web.admin;
 
+import jakarta.ws.rs.POST;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,11 +83,13 @@ record NewPartnershipForm(TenantAdminService adminService, FormData submitted) {
     return all;
   }
 
+  /** Returns the agencies that every template has, because the template is chosen on the same form. */
   private Map<String, String> agencies() {
     Map<String, String> all = new LinkedHashMap<>();
     adminService
         .templates()
         .forEach(t -> t.framework().agencies().values().forEach(a -> all.put(a.id(), a.name())));
+    adminService.templates().forEach(t -> all.keySet().retainAll(t.framework().agencies().keySet()));
     return all;
   }
 

@@ -23,28 +23,24 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
   /**
    * A change that can be undone.
    *
-   * @param detail the first sentence that it changed; may be empty
+   * @param detail what else the same save changed; may be empty
    * @param back the page to return to after undoing it
    */
-  public record Revision(
-      String title, String detail, boolean undone, String action, String token, String back) {
-    private static final int MAX_DETAIL = 140;
+  public record Revision(String title, String detail, boolean undone, String action, String token, String back) {
 
-    static Revision of(OpenDraft draft, RevisionRow row, String pageUrl) {
-      Optional<ChangedSentence> first =
-          row.changes().stream().min(Comparator.comparing(change -> !change.was().isEmpty()));
-      String detail =
-          first
-              .map(change -> change.is().isEmpty() ? "Removed: " + change.was() : change.is())
-              .orElse("");
+    /**
+     * Describes a revision.
+     *
+     * @param lines its changes, the most telling first; empty if they could not be worked out
+     */
+    static Revision of(OpenDraft draft, RevisionRow row, List<String> lines, String pageUrl) {
       boolean undone = row.kind() == RevisionRow.Kind.UNDONE;
+      String title =
+          Stream.concat(lines.stream(), row.changes().stream().map(ChangedSentence::chapter)).findFirst().orElse("Text or examples changed");
+      int others = lines.size() - 1;
       return new Revision(
-          undone
-              ? "Earlier change undone"
-              : first.map(ChangedSentence::chapter).orElse("Text or examples"),
-          detail.length() > MAX_DETAIL
-              ? detail.substring(0, MAX_DETAIL).replaceFirst("\\s+\\S*$", "") + "…"
-              : detail,
+          undone ? "Earlier change undone" : title,
+          undone || others < 1 ? "" : "With " + others + (others == 1 ? " related change" : " related changes"),
           undone,
           draft.url() + "/undo",
           draft.revisionToken(row.revision()),
@@ -69,7 +65,7 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
             .toList(),
         changes(draft)
             .filter(row -> Integer.toString(row.revision()).equals(saved))
-            .map(row -> Revision.of(draft, row, pageUrl))
+            .map(row -> Revision.of(draft, row, List.of(), pageUrl))
             .toList());
   }
 

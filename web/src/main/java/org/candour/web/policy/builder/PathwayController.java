@@ -1,5 +1,10 @@
 package org.candour.web.policy.builder;
 
+import org.candour.config.review.ChangeLine;
+import java.util.Comparator;
+import org.candour.config.review.DraftComparison;
+import java.util.List;
+import org.candour.config.form.ParsedDraft;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -49,6 +54,21 @@ public class PathwayController {
         "policy/builder/pathway.vm",
         draft.page(review.get().name(), Link.to("Change your policy", draft.chaptersUrl())),
         new PathwayPageFactory(draft, framework.orElseThrow(), review.get())
-            .page(saved, calendar.today(), calendar.calendar()));
+            .page(saved, calendar.today(), calendar.calendar(), revision -> changesIn(draft, revision)));
+  }
+
+  /** Describes a revision's changes. Additions come first, because the others follow from them. */
+  private List<String> changesIn(OpenDraft draft, int revision) {
+    return parsed(draft, revision - 1)
+        .flatMap(before -> parsed(draft, revision).flatMap(after -> DraftComparison.of(before, after)))
+        .stream()
+        .flatMap(comparison -> comparison.lines(Optional.empty()).stream())
+        .sorted(Comparator.comparing(line -> line.risk() != ChangeLine.Risk.ADDITION))
+        .map(ChangeLine::text)
+        .toList();
+  }
+
+  private Optional<ParsedDraft> parsed(OpenDraft draft, int revision) {
+    return casework.drafts().text(draft.caller().who(), draft.draft().draft().id(), revision).map(policy -> drafts.read(draft.caller(), policy.text()));
   }
 }

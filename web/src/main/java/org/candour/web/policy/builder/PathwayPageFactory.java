@@ -1,5 +1,7 @@
 package org.candour.web.policy.builder;
 
+import org.candour.config.review.DraftComparison;
+import java.util.function.IntFunction;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -35,18 +37,38 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
 
   static final String PRECEDES = "precedes";
 
-  private static final int SHOWN_CHANGES = 4;
+  private static final int SHOWN_CHANGES = 3;
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("EEE d MMM", Locale.ENGLISH);
   private static final DateTimeFormatter DAY_AND_YEAR =
       DateTimeFormatter.ofPattern("EEE d MMM yyyy", Locale.ENGLISH);
 
-  PathwayPage page(String saved, LocalDate today, WorkingCalendar calendar) {
+  /**
+   * Builds the page.
+   *
+   * @param changesIn describes the changes that a revision made
+   */
+  PathwayPage page(String saved, LocalDate today, WorkingCalendar calendar, IntFunction<List<String>> changesIn) {
     String url = draft.pathwayUrl(path());
     Framework base = draft.base().lenientFramework().orElse(framework);
     List<RevisionRow> changes = new ArrayList<>(EditorHeader.changes(draft).toList());
     Collections.reverse(changes);
-    List<PathwayPage.Point> points = points(url);
+    Optional<DraftComparison> comparison = DraftComparison.of(draft.base(), draft.read());
+    List<PathwayPage.Point> points = new ArrayList<>(points(url));
+    comparison.stream()
+        .flatMap(found -> found.mismatches().stream())
+        .forEach(mismatch -> points.add(new PathwayPage.Point(mismatch.message(), draft.url() + "/checks", false)));
+    List<String> passed = passed();
+    comparison
+        .map(DraftComparison::departures)
+        .ifPresent(
+            departures -> {
+              if (departures.isEmpty()) {
+                passed.add("No national rule is weakened");
+              } else {
+                points.add(new PathwayPage.Point("This draft weakens or removes a national rule.", draft.url() + "/checks", false));
+              }
+            });
     return new PathwayPage(
         EditorHeader.of(
             draft, review.name(), EditorHeader.tabs(draft, Optional.of(review)), url, saved),
@@ -54,11 +76,10 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
             .diagram(),
         changes.stream()
             .limit(SHOWN_CHANGES)
-            .map(row -> EditorHeader.Revision.of(draft, row, url))
+            .map(row -> EditorHeader.Revision.of(draft, row, changesIn.apply(row.revision()), url))
             .toList(),
         changes.size(),
-        points,
-        passed(),
+        points, passed,
         dates(base, today, calendar),
         links(url),
         draft.url(),

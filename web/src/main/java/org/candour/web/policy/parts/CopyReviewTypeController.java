@@ -32,6 +32,8 @@ import org.candour.web.form.FormData;
 public class CopyReviewTypeController {
   private static final String LIKE = "like";
   private static final String NAME = "name";
+  private static final String CATEGORY = "category";
+  private static final String USUAL_CATEGORY = "learning review";
 
   /** No review type can have this id. */
   private static final String BLANK = "_blank";
@@ -53,7 +55,7 @@ public class CopyReviewTypeController {
 
   @GET
   public Response form(@Context SecurityContext security) {
-    return show(200, drafts.open(partnership, security), FormData.empty(), List.of());
+    return show(200, drafts.open(partnership, security), PolicyFormAdapter.initialFormData(Map.of(CATEGORY, List.of(USUAL_CATEGORY))), List.of());
   }
 
   @POST
@@ -91,7 +93,7 @@ public class CopyReviewTypeController {
     }
     ReviewCopy.Added copy =
         blank
-            ? ReviewCopy.blank(policy, formData.text(NAME))
+            ? ReviewCopy.blank(policy, formData.text(NAME), categories(policy).stream().map(PolicyFormOption::value).filter(formData.text(CATEGORY)::equals).findFirst().orElse(USUAL_CATEGORY))
             : ReviewCopy.of(policy, formData.text(LIKE), formData.text(NAME));
     return saver.save(
         draft,
@@ -137,12 +139,17 @@ public class CopyReviewTypeController {
                                         new PolicyFormOption(
                                             review.value(), "A copy of: " + review.label(), "")))
                         .toList()),
-                maker.customField(NAME, "text", "Name of the new type of review", List.of())),
+                maker.customField(NAME, "text", "Name of the new type of review", List.of()),
+                maker.customField(CATEGORY, "select", "If it is not a copy, which category is it, for comparison with other partnerships?", draft.read().text().map(CopyReviewTypeController::categories).orElse(List.of()))),
             ErrorSummary.of(errors));
     return pages.show(
         status,
         "policy/parts/another.vm",
         draft.page("Add a type of review").failing(!errors.isEmpty()),
         page);
+  }
+
+  private static List<PolicyFormOption> categories(EditablePolicy policy) {
+    return policy.lexicon().options(List.of("concepts"), "", Map.of());
   }
 }

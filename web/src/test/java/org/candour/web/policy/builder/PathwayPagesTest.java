@@ -91,7 +91,7 @@ class PathwayPagesTest {
         draft,
         "pathway.vm",
         new PathwayPageFactory(draft, framework, review)
-            .page("2", MONDAY, BankHolidays.of("england-and-wales")));
+            .page("2", MONDAY, BankHolidays.of("england-and-wales"), revision -> List.of()));
   }
 
   private static void form(OpenDraft draft, String path) {
