@@ -121,6 +121,23 @@ class PolicyPartsIT extends BrowserTest {
   }
 
   @Test
+  void inserts_a_step_from_the_pathway_and_undoes_it() {
+    Page page = page();
+    BrowserUser v = writes(page, "kent", "Diane Whitlock");
+    v.open("/policy/draft/pathway?at=reviews.rapid-review");
+    assertAccessible(page);
+    page.locator(".app-join a").last().click();
+    assertAccessible(page);
+    v.answer("name", "Thank the agencies");
+    v.answer("who", "partnership-manager");
+    v.press("Save");
+    assertEquals("Thank the agencies", page.locator(".app-step--new h3").innerText());
+    page.locator("[role=alert] button").click();
+    v.assertShows("The change has been undone");
+    assertEquals(0, page.locator(".app-step--new").count());
+  }
+
+  @Test
   void is_told_when_another_user_changed_the_same_sentence() {
     Page firstPage = page();
     Page other = page();

@@ -123,7 +123,7 @@ public record ReferenceOptions(Map<?, ?> root) {
               all("tags", "every ", name -> "Each of " + name, "Each organisation separately"));
       case REFERRAL -> Stream.of(new PolicyFormOption(REFERRAL, "The referral", ""));
       case "any agency" -> Stream.of(new PolicyFormOption(kind, "Any of your organisations", ""));
-      case "referrer" -> Stream.of(new PolicyFormOption("whoever referred", "The referrer", ""));
+      case "referrer" -> Stream.of(new PolicyFormOption("the referrer", "The referrer", ""));
       case "concepts" -> concepts();
       case "date questions" -> dateQuestions(at, part);
       case "dates" -> facts("date");

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.parser.NationalRuleParser;
+import org.candour.domain.criteria.CaseSubject;
 
 /** Creates a review type from blank, or by copying an existing one. */
 public final class ReviewCopy {
@@ -66,7 +67,7 @@ public final class ReviewCopy {
     Map<String, Object> referral = new LinkedHashMap<>();
     referral.put("rule", rule);
     List<String> facts =
-        Stream.of("person-name", "born").filter(policy.keys("facts")::containsKey).toList();
+        policy.keys("facts").keySet().stream().filter(CaseSubject::identifies).toList();
     if (!facts.isEmpty()) {
       referral.put("facts", facts);
     }

@@ -21,9 +21,12 @@ import org.candour.domain.time.WorkingCalendar;
 
 /**
  * The due dates of a sample case. Every date in its referral is the day of the referral, each step
- * is completed on its due date, and a step with no deadline is completed as soon as it can start.
+ * is completed on its due date, and a step with no deadline is completed as soon as it can start. A
+ * meeting is held {@link #WEEKS_TO_MEETING} weeks after the event that it follows.
  */
 public final class SampleDates {
+  public static final int WEEKS_TO_MEETING = 4;
+
   private final ReviewType review;
   private final LocalDate referred;
   private final WorkingCalendar calendar;
@@ -42,8 +45,8 @@ public final class SampleDates {
   }
 
   /**
-   * Returns a step's earliest due date; empty if it has none, or if it depends on a meeting or an
-   * answer. Targets and limits for some cases only are used if there is no other.
+   * Returns a step's earliest due date; empty if it has none, or if it depends on an answer.
+   * Targets and limits for some cases only are used if there is no other.
    */
   public Optional<LocalDate> due(Step step) {
     return once(
@@ -97,6 +100,8 @@ public final class SampleDates {
       return completed(met.step());
     } else if (anchor instanceof DeadlineAnchor.StepPlanned planned) {
       return review.step(planned.step()).flatMap(this::due);
+    } else if (anchor instanceof DeadlineAnchor.NextMeeting meeting) {
+      return day(meeting.after()).map(day -> calendar.onOrAfter(day.plusWeeks(WEEKS_TO_MEETING)));
     } else if (anchor instanceof DeadlineAnchor.FirstOf first) {
       return first.events().stream()
           .flatMap(event -> day(event).stream())

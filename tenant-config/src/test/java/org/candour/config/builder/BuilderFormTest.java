@@ -108,7 +108,7 @@ class BuilderFormTest {
         "new-option.2.name: Stop",
         "new-option.2.effect: closes");
     author.save(
-        STEPS, "name: Tell the referrer", MANAGER, "after: triage=stop", "tells: whoever referred");
+        STEPS, "name: Tell the referrer", MANAGER, "after: triage=stop", "tells: the referrer");
 
     assertThat(author.review().step("tell-the-referrer").orElseThrow().guard().evenWhenClosed())
         .isTrue();

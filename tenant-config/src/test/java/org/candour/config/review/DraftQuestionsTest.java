@@ -153,7 +153,9 @@ class DraftQuestionsTest {
         .forEach(
             text ->
                 assertThat(
-                        parsed(ReviewCopy.blank(editable(text), "Near miss", "learning review").text())
+                        parsed(
+                                ReviewCopy.blank(editable(text), "Near miss", "learning review")
+                                    .text())
                             .framework()
                             .orElseThrow()
                             .reviews()

@@ -83,13 +83,17 @@ record NewPartnershipForm(TenantAdminService adminService, FormData submitted) {
     return all;
   }
 
-  /** Returns the agencies that every template has, because the template is chosen on the same form. */
+  /**
+   * Returns the agencies that every template has, because the template is chosen on the same form.
+   */
   private Map<String, String> agencies() {
     Map<String, String> all = new LinkedHashMap<>();
     adminService
         .templates()
         .forEach(t -> t.framework().agencies().values().forEach(a -> all.put(a.id(), a.name())));
-    adminService.templates().forEach(t -> all.keySet().retainAll(t.framework().agencies().keySet()));
+    adminService
+        .templates()
+        .forEach(t -> all.keySet().retainAll(t.framework().agencies().keySet()));
     return all;
   }
 

@@ -43,6 +43,9 @@ public class BuilderController {
   /** The button that says where to go after saving. */
   static final String THEN = "then";
 
+  private static final String PLACE_TAKEN =
+      "This part of the pathway was changed while you had the form open. Check the order and save again. Your step will run in parallel with any other that was added here";
+
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
   @Inject PageResponses pages;
@@ -167,8 +170,16 @@ public class BuilderController {
                 merged.put(name, values);
               }
             });
+    boolean inserting = status == 409 && !formData.all(StepForm.BEFORE).isEmpty();
     return show(
-        status, now, newest.get(), new FormData(merged), now.draft().draft().revision(), errors);
+        status,
+        now,
+        newest.get(),
+        new FormData(merged),
+        now.draft().draft().revision(),
+        inserting
+            ? List.of(FieldError.input(PolicyFieldView.id(StepForm.AFTER), PLACE_TAKEN))
+            : errors);
   }
 
   private Response show(

@@ -1,7 +1,6 @@
 package org.candour.web.policy.builder;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,7 +25,8 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
    * @param detail what else the same save changed; may be empty
    * @param back the page to return to after undoing it
    */
-  public record Revision(String title, String detail, boolean undone, String action, String token, String back) {
+  public record Revision(
+      String title, String detail, boolean undone, String action, String token, String back) {
 
     /**
      * Describes a revision.
@@ -36,11 +36,15 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
     static Revision of(OpenDraft draft, RevisionRow row, List<String> lines, String pageUrl) {
       boolean undone = row.kind() == RevisionRow.Kind.UNDONE;
       String title =
-          Stream.concat(lines.stream(), row.changes().stream().map(ChangedSentence::chapter)).findFirst().orElse("Text or examples changed");
+          Stream.concat(lines.stream(), row.changes().stream().map(ChangedSentence::chapter))
+              .findFirst()
+              .orElse("Text or examples changed");
       int others = lines.size() - 1;
       return new Revision(
           undone ? "Earlier change undone" : title,
-          undone || others < 1 ? "" : "With " + others + (others == 1 ? " related change" : " related changes"),
+          undone || others < 1
+              ? ""
+              : "With " + others + (others == 1 ? " related change" : " related changes"),
           undone,
           draft.url() + "/undo",
           draft.revisionToken(row.revision()),

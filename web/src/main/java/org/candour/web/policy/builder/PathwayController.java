@@ -1,10 +1,5 @@
 package org.candour.web.policy.builder;
 
-import org.candour.config.review.ChangeLine;
-import java.util.Comparator;
-import org.candour.config.review.DraftComparison;
-import java.util.List;
-import org.candour.config.form.ParsedDraft;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
@@ -17,9 +12,14 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.calendar.ClosureView;
+import org.candour.config.form.ParsedDraft;
+import org.candour.config.review.ChangeLine;
+import org.candour.config.review.DraftComparison;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.web.common.Link;
@@ -54,13 +54,18 @@ public class PathwayController {
         "policy/builder/pathway.vm",
         draft.page(review.get().name(), Link.to("Change your policy", draft.chaptersUrl())),
         new PathwayPageFactory(draft, framework.orElseThrow(), review.get())
-            .page(saved, calendar.today(), calendar.calendar(), revision -> changesIn(draft, revision)));
+            .page(
+                saved,
+                calendar.today(),
+                calendar.calendar(),
+                revision -> changesIn(draft, revision)));
   }
 
   /** Describes a revision's changes. Additions come first, because the others follow from them. */
   private List<String> changesIn(OpenDraft draft, int revision) {
     return parsed(draft, revision - 1)
-        .flatMap(before -> parsed(draft, revision).flatMap(after -> DraftComparison.of(before, after)))
+        .flatMap(
+            before -> parsed(draft, revision).flatMap(after -> DraftComparison.of(before, after)))
         .stream()
         .flatMap(comparison -> comparison.lines(Optional.empty()).stream())
         .sorted(Comparator.comparing(line -> line.risk() != ChangeLine.Risk.ADDITION))
@@ -69,6 +74,9 @@ public class PathwayController {
   }
 
   private Optional<ParsedDraft> parsed(OpenDraft draft, int revision) {
-    return casework.drafts().text(draft.caller().who(), draft.draft().draft().id(), revision).map(policy -> drafts.read(draft.caller(), policy.text()));
+    return casework
+        .drafts()
+        .text(draft.caller().who(), draft.draft().draft().id(), revision)
+        .map(policy -> drafts.read(draft.caller(), policy.text()));
   }
 }

@@ -11,6 +11,7 @@ import org.candour.web.policy.diagram.Diagram;
  * @param changeCount the number of all its changes
  * @param points the errors and warnings in this review type
  * @param passed the checks that found nothing
+ * @param assumption what the sample dates assume
  */
 public record PathwayPage(
     EditorHeader header,
@@ -20,6 +21,7 @@ public record PathwayPage(
     List<Point> points,
     List<String> passed,
     List<DueDate> dates,
+    String assumption,
     List<Link> links,
     String draft,
     String sandbox) {

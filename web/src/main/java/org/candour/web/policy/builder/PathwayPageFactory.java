@@ -1,7 +1,5 @@
 package org.candour.web.policy.builder;
 
-import org.candour.config.review.DraftComparison;
-import java.util.function.IntFunction;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.store.policy.RevisionRow;
@@ -22,7 +21,9 @@ import org.candour.config.pathway.PathwayGraph;
 import org.candour.config.pathway.PathwayLayout;
 import org.candour.config.pathway.SampleDates;
 import org.candour.config.pathway.StepSummary;
+import org.candour.config.review.DraftComparison;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.web.common.Link;
@@ -48,7 +49,11 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
    *
    * @param changesIn describes the changes that a revision made
    */
-  PathwayPage page(String saved, LocalDate today, WorkingCalendar calendar, IntFunction<List<String>> changesIn) {
+  PathwayPage page(
+      String saved,
+      LocalDate today,
+      WorkingCalendar calendar,
+      IntFunction<List<String>> changesIn) {
     String url = draft.pathwayUrl(path());
     Framework base = draft.base().lenientFramework().orElse(framework);
     List<RevisionRow> changes = new ArrayList<>(EditorHeader.changes(draft).toList());
@@ -57,7 +62,10 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
     List<PathwayPage.Point> points = new ArrayList<>(points(url));
     comparison.stream()
         .flatMap(found -> found.mismatches().stream())
-        .forEach(mismatch -> points.add(new PathwayPage.Point(mismatch.message(), draft.url() + "/checks", false)));
+        .forEach(
+            mismatch ->
+                points.add(
+                    new PathwayPage.Point(mismatch.message(), draft.url() + "/checks", false)));
     List<String> passed = passed();
     comparison
         .map(DraftComparison::departures)
@@ -66,7 +74,11 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
               if (departures.isEmpty()) {
                 passed.add("No national rule is weakened");
               } else {
-                points.add(new PathwayPage.Point("This draft weakens or removes a national rule.", draft.url() + "/checks", false));
+                points.add(
+                    new PathwayPage.Point(
+                        "This draft weakens or removes a national rule.",
+                        draft.url() + "/checks",
+                        false));
               }
             });
     return new PathwayPage(
@@ -79,8 +91,10 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
             .map(row -> EditorHeader.Revision.of(draft, row, changesIn.apply(row.revision()), url))
             .toList(),
         changes.size(),
-        points, passed,
+        points,
+        passed,
         dates(base, today, calendar),
+        assumption(),
         links(url),
         draft.url(),
         Urls.of("p", draft.caller().who().partnership().value(), "sandbox"));
@@ -166,6 +180,19 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
                         .map(format)
                         .orElse("")))
         .toList();
+  }
+
+  private String assumption() {
+    boolean meets =
+        review.steps().stream()
+            .flatMap(step -> step.limits().stream())
+            .flatMap(limit -> limit.shape().anchors().stream())
+            .flatMap(DeadlineAnchor::parts)
+            .anyMatch(DeadlineAnchor.NextMeeting.class::isInstance);
+    return "These dates assume that each step is completed on its due date"
+        + (meets
+            ? ", and a wait of " + SampleDates.WEEKS_TO_MEETING + " weeks for a meeting."
+            : ".");
   }
 
   private List<Link> links(String url) {

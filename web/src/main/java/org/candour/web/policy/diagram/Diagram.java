@@ -61,5 +61,12 @@ public record Diagram(LaneView lane, List<Card> whenNeeded, List<String> removed
    *
    * @param was its value before the draft; empty if it is unchanged
    */
-  public record Fact(String label, String value, String was) {}
+  public record Fact(String label, String value, String was) {
+    private static final int SHORT = 60;
+
+    /** Returns whether it needs the full width of its card. */
+    public boolean isLong() {
+      return value.length() + was.length() > SHORT;
+    }
+  }
 }

@@ -22,6 +22,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard.After;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
 import org.candour.web.policy.diagram.Diagram.BranchView;
@@ -87,34 +88,50 @@ public final class DiagramFactory {
     List<RowView> rows = new ArrayList<>();
     String above = start;
     List<Step> directlyAbove = List.of();
+    boolean belowBranches = false;
     for (Row row : lane.rows()) {
       if (row instanceof Tier tier) {
+        boolean unclear = belowBranches;
         rows.add(
             new RowView(
                 insert(tier.above(), above),
                 tier.steps().stream()
                     .map(
                         step ->
-                            cards.step(step, !isImplied(step, tier), forked.contains(step.id())))
+                            cards.step(
+                                step,
+                                unclear || !isImplied(step, tier),
+                                forked.contains(step.id())))
                     .toList(),
                 "",
                 List.of(),
                 false));
         above = Sentence.and(tier.steps().stream().map(this::quoted).toList());
         directlyAbove = tier.steps();
+        belowBranches = false;
       } else {
         Fork fork = (Fork) row;
         rows.add(fork(fork, directlyAbove.equals(List.of(fork.step()))));
         directlyAbove = List.of();
+        belowBranches |=
+            fork.branches().stream().anyMatch(branch -> !branch.lane().rows().isEmpty());
       }
     }
     return new LaneView(rows, insert(lane.end(), above));
   }
 
-  /** Returns whether a step waits for exactly what is drawn above it. */
-  private static boolean isImplied(Step step, Tier tier) {
-    return Set.copyOf(PathwayGraph.links(step)).equals(Set.copyOf(tier.implied()))
-        && step.guard().either().size() < 2;
+  /** Returns whether a step waits for what is drawn above it, and for nothing later than that. */
+  private boolean isImplied(Step step, Tier tier) {
+    List<After> links = PathwayGraph.links(step);
+    return step.guard().either().size() < 2
+        && links.containsAll(tier.implied())
+        && links.stream()
+            .filter(link -> !tier.implied().contains(link))
+            .allMatch(
+                link ->
+                    link.outcomes().isEmpty()
+                        && tier.implied().stream()
+                            .anyMatch(above -> review.precedes(link.step(), above.step())));
   }
 
   private RowView fork(Fork fork, boolean directlyBelow) {

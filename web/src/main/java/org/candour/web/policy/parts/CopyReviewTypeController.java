@@ -55,7 +55,11 @@ public class CopyReviewTypeController {
 
   @GET
   public Response form(@Context SecurityContext security) {
-    return show(200, drafts.open(partnership, security), PolicyFormAdapter.initialFormData(Map.of(CATEGORY, List.of(USUAL_CATEGORY))), List.of());
+    return show(
+        200,
+        drafts.open(partnership, security),
+        PolicyFormAdapter.initialFormData(Map.of(CATEGORY, List.of(USUAL_CATEGORY))),
+        List.of());
   }
 
   @POST
@@ -93,7 +97,14 @@ public class CopyReviewTypeController {
     }
     ReviewCopy.Added copy =
         blank
-            ? ReviewCopy.blank(policy, formData.text(NAME), categories(policy).stream().map(PolicyFormOption::value).filter(formData.text(CATEGORY)::equals).findFirst().orElse(USUAL_CATEGORY))
+            ? ReviewCopy.blank(
+                policy,
+                formData.text(NAME),
+                categories(policy).stream()
+                    .map(PolicyFormOption::value)
+                    .filter(formData.text(CATEGORY)::equals)
+                    .findFirst()
+                    .orElse(USUAL_CATEGORY))
             : ReviewCopy.of(policy, formData.text(LIKE), formData.text(NAME));
     return saver.save(
         draft,
@@ -140,7 +151,15 @@ public class CopyReviewTypeController {
                                             review.value(), "A copy of: " + review.label(), "")))
                         .toList()),
                 maker.customField(NAME, "text", "Name of the new type of review", List.of()),
-                maker.customField(CATEGORY, "select", "If it is not a copy, which category is it, for comparison with other partnerships?", draft.read().text().map(CopyReviewTypeController::categories).orElse(List.of()))),
+                maker.customField(
+                    CATEGORY,
+                    "select",
+                    "If it is not a copy, which category is it, for comparison with other partnerships?",
+                    draft
+                        .read()
+                        .text()
+                        .map(CopyReviewTypeController::categories)
+                        .orElse(List.of()))),
             ErrorSummary.of(errors));
     return pages.show(
         status,
