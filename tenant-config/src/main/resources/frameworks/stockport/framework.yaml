@@ -1407,7 +1407,6 @@ rules:
     says: A Multi-Agency Learning Review generally takes one or two meetings.
     cites: Policy, Process for Multi-Agency Learning Review
     level: warn
-  - { rule: ST-Q-01, says: "The Independent Chair scrutinises the panel's information on each possible Serious Case Review.", cites: "Policy, Referrals", level: inform }
   - { rule: ST-Q-02, says: "The national panel scrutinises every decision against a Serious Case Review.", cites: "Policy, Referrals", level: inform }
   - { rule: ST-P-03, says: "Publication is considered after each Serious Case Review.", cites: "Policy, Serious Case Reviews", level: inform }
   - { rule: ST-M-05, says: "The combined chronology is the basis of a learning review.", cites: "Policy, Process for Multi-Agency Learning Review", level: inform }
