@@ -216,7 +216,7 @@ reviews:
         answers: { told: Told, nothing: Nothing to tell }
         tells: [ministry, plain words]
         notice says: The ministry was told.
-        publishes: { as: bulletin, document: findings, without the document if: [nothing], names the reviewer: yes, stays for: 12 months, rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01] }
+        publishes: { to: public, as: bulletin, document: findings, without the document if: [nothing], names the reviewer: yes, stays for: 12 months, rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01] }
         must contain: { form: The form, clause: { name: The clause on secure records, rule: WS-A-01, says: Two seats., cites: "Handbook, Panel", level: refuse, assumed: A reading., also carries: [WS-K-01], when: { fact: harmed } } }
         when: { fact: harmed }
         asks:

@@ -32,6 +32,8 @@ tags:
     description: Referrals, case assessments and journal entries.
   - name: matters
     description: Risks, task groups and other work that is about no person. Matters are in no list of cases, change feed or webhook.
+  - name: learning
+    description: Findings and their themes, bulletins, learning events, courses and surveys.
   - name: meetings
     description: Meetings of bodies, with agenda items, attendance, quorum and decisions.
   - name: scrutiny
@@ -3800,6 +3802,191 @@ paths:
         "404": { $ref: "#/components/responses/NotFound" }
         "409": { $ref: "#/components/responses/KeyReused" }
         "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/learning:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listLearning
+      tags: [learning]
+      summary: List themes, findings and recommendations
+      description: >
+        Covers the reviews that the caller can read, imported history for the business unit and the scrutineer, and
+        findings that are shared with the partnership. Each case shown is recorded in its access log.
+      parameters:
+        - { name: theme, in: query, description: "Only this theme, and those that count as it.", schema: { type: string } }
+        - { name: kind, in: query, description: "Only this kind of item.", schema: { type: string, enum: [findings, good-practice, repeated, recommendations] } }
+        - { name: text, in: query, description: "Only items with similar wording.", schema: { type: string } }
+        - $ref: "#/components/parameters/page"
+      responses:
+        "200":
+          description: A page of 20, newest first or most similar first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/Learning" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/learning/shared:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+    get:
+      operationId: listSharedLearning
+      tags: [learning]
+      summary: List bulletins and learning events
+      description: >
+        Every bulletin, and the events that the caller's agency is invited to or whose review they read.
+      responses:
+        "200":
+          description: The list, newest first.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SharedLearningList" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/learning/shared/{learningItem}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: learningItem, in: path, required: true, description: The id of a bulletin or learning event., schema: { type: string } }
+    get:
+      operationId: getSharedLearning
+      tags: [learning]
+      summary: Get a bulletin or learning event
+      description: >
+        Needs no access to the case that it came from.
+      responses:
+        "200":
+          description: The bulletin or event.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SharedLearning" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: answerSharedLearning
+      tags: [learning]
+      summary: Answer a bulletin or learning event
+      description: >
+        An agency answers for itself, and the business unit for any agency. A later answer replaces an earlier one.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/SharingEntry" }
+            example: { do: confirm-shared, agency: police, "on": "2026-06-09", briefed: "All custody sergeants, at their shift briefings." }
+      responses:
+        "200":
+          description: The updated bulletin or event.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SharedLearning" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/learning/shared/{learningItem}/files/{number}:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - { name: learningItem, in: path, required: true, description: The id of a bulletin or learning event., schema: { type: string } }
+      - { name: number, in: path, required: true, description: "The position of the file, from 1.", schema: { type: integer, minimum: 1 } }
+    get:
+      operationId: getBulletinFile
+      tags: [learning]
+      summary: Download a file of a bulletin
+      description: >
+        The file is named after the bulletin.
+      responses:
+        "200":
+          description: The file.
+          content:
+            application/octet-stream:
+              schema: { type: string, format: binary }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /partnerships/{partnership}/cases/{reference}/learning:
+    parameters:
+      - $ref: "#/components/parameters/partnership"
+      - $ref: "#/components/parameters/reference"
+    get:
+      operationId: getCaseLearning
+      tags: [learning]
+      summary: Get the learning of a case or matter
+      description: >
+        Only for those who can read a review of it in full. Each finding and recommendation comes with earlier ones.
+      responses:
+        "200":
+          description: The learning of each review that the caller reads.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseLearning" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+    post:
+      operationId: recordLearning
+      tags: [learning]
+      summary: Record a finding, a learning event or part of a course
+      description: >
+        To withdraw a finding or a participant, send `correct` to the case with its `place`. A bulletin is sent as a
+        publication. Maximum body size: 256 kB.
+      parameters:
+        - $ref: "#/components/parameters/idempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/LearningEntry" }
+            example: { do: record-finding, review: review-1, text: Missed appointments were not followed up., themes: [neglect] }
+      responses:
+        "200":
+          description: The updated learning.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/CaseLearning" }
+        "400": { $ref: "#/components/responses/BadInput" }
+        "401": { $ref: "#/components/responses/NotSignedIn" }
+        "403": { $ref: "#/components/responses/NotYours" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/KeyReused" }
+        "413": { $ref: "#/components/responses/TooLarge" }
+        "415": { $ref: "#/components/responses/NotAFormat" }
+        "422": { $ref: "#/components/responses/Refused" }
+        default: { $ref: "#/components/responses/AnyProblem" }
+  /survey:
+    post:
+      operationId: useSurveyLink
+      tags: [learning]
+      summary: Read or answer a course survey
+      security: []
+      description: >
+        The link is the only authority. Without `answers` it returns the questions and changes nothing. With them it
+        stores the reply, once.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: "#/components/schemas/SurveyReply" }
+            example: { link: "https://candour.example.org/survey/ashmere/mJ3cW1x0mQk7Jm0cG1Z5Yw8b2r4t6u8i0o2p4a6s8d0" }
+      responses:
+        "200":
+          description: What the link can do now.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/SurveyForm" }
+        "400": { $ref: "#/components/responses/BadInput" }
         "415": { $ref: "#/components/responses/NotAFormat" }
         "422": { $ref: "#/components/responses/Refused" }
         default: { $ref: "#/components/responses/AnyProblem" }
@@ -12016,6 +12203,7 @@ components:
         summary: { type: string, maxLength: 20000 }
         reviewer: { type: string, maxLength: 200 }
         editionNote: { type: string, maxLength: 200, description: "What has changed. Required for a corrected edition, and shown to the public." }
+        themes: { type: array, maxItems: 10, items: { type: string }, description: "The ids of the themes that readers can filter by." }
     SubmitRelease:
       type: object
       description: Searches the draft and sends it to a second person.
@@ -12060,7 +12248,7 @@ components:
         review: { type: string, maxLength: 200 }
         step: { type: string, maxLength: 200 }
         draft: { type: integer, format: int64, minimum: 1, description: "The `number` of the draft that was read." }
-        hosted: { type: boolean, description: "Whether the files go on the public page. Otherwise `address` is required." }
+        hosted: { type: boolean, description: "Whether the files go on the public page. Otherwise `address` is required. A release to every agency has neither." }
         address: { type: string, maxLength: 500, description: "Its https address on another website." }
         answers: { $ref: "#/components/schemas/AnswerMap" }
         basis: { $ref: "#/components/schemas/Basis" }
@@ -12163,7 +12351,7 @@ components:
     ReleaseContent:
       type: object
       description: The content of the next edition.
-      required: [number, files, title, summary, reviewer, editionNote]
+      required: [number, files, title, summary, reviewer, editionNote, themes]
       additionalProperties: false
       properties:
         number: { type: integer, format: int64 }
@@ -12173,6 +12361,7 @@ components:
         summary: { type: string }
         reviewer: { type: string }
         editionNote: { type: string }
+        themes: { type: array, items: { type: string } }
     MeetingSearch:
       type: object
       description: What the search found in a public meeting's text and in each of its papers.
@@ -12445,6 +12634,389 @@ components:
             review: { type: string, maxLength: 200 }
             request: { type: integer, format: int64, minimum: 1 }
             text: { type: string, maxLength: 20000 }
+    Learning:
+      type: object
+      required: [themes, items, page, pages, total]
+      additionalProperties: false
+      properties:
+        themes: { type: array, items: { $ref: "#/components/schemas/Theme" } }
+        items: { type: array, items: { $ref: "#/components/schemas/LearningItem" } }
+        page: { type: integer }
+        pages: { type: integer }
+        total: { type: integer, format: int64 }
+    Theme:
+      type: object
+      description: The counts cover only what the caller may see.
+      required: [id, name, retired, priority, findings, recommendations]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        name: { type: string }
+        retired: { type: boolean }
+        priority: { type: boolean }
+        countsAs: { type: string, description: "The default theme that it is also listed under." }
+        findings: { type: integer }
+        recommendations: { type: integer }
+    LearningItem:
+      type: object
+      description: A finding or recommendation.
+      required: [id, recommendation, text, day, themes, goodPractice, repeated, shared, imported, sharedWords, responses, actions]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        recommendation: { type: boolean }
+        text: { type: string }
+        day: { type: string, format: date }
+        themes: { type: array, items: { type: string } }
+        goodPractice: { type: boolean }
+        repeated: { type: boolean }
+        shared: { type: boolean }
+        imported: { type: boolean }
+        reference: { type: string, description: "Absent if it is shared from a review that the caller cannot open." }
+        reviewType: { type: string }
+        sharedWords: { type: array, items: { type: string } }
+        responses: { type: array, items: { type: string }, description: "Why the partnership did not act." }
+        actions: { type: array, items: { $ref: "#/components/schemas/LearningAction" } }
+    LearningAction:
+      type: object
+      required: [text, owner, status, progress, evidence]
+      additionalProperties: false
+      properties:
+        text: { type: string }
+        owner: { type: string }
+        status: { type: string }
+        progress: { type: string }
+        effect: { type: string, enum: [improved, unchanged, too-early] }
+        evidence: { type: string }
+    CaseLearning:
+      type: object
+      required: [reviews, links]
+      additionalProperties: false
+      properties:
+        reviews: { type: array, items: { $ref: "#/components/schemas/ReviewLearning" } }
+        links: { type: array, items: { $ref: "#/components/schemas/SurveyLink" }, description: "Only in the response to `send-survey`, if the links cannot be emailed." }
+    ReviewLearning:
+      type: object
+      required: [review, items, shared]
+      additionalProperties: false
+      properties:
+        review: { type: string }
+        items: { type: array, items: { $ref: "#/components/schemas/LearningWithEarlier" } }
+        shared: { type: array, items: { $ref: "#/components/schemas/SharedLearning" } }
+        course: { $ref: "#/components/schemas/Course" }
+    LearningWithEarlier:
+      type: object
+      description: Having nothing earlier does not show that it is new.
+      required: [item, addressedBy, sameThemeTotal, sameTheme, similarWording]
+      additionalProperties: false
+      properties:
+        item: { $ref: "#/components/schemas/LearningItem" }
+        place: { type: integer, format: int64, description: "The entry to withdraw, for a finding." }
+        addressedBy: { type: array, items: { type: string } }
+        sameThemeTotal: { type: integer }
+        sameTheme: { type: array, items: { $ref: "#/components/schemas/LearningItem" } }
+        similarWording: { type: array, items: { $ref: "#/components/schemas/LearningItem" } }
+    Course:
+      type: object
+      required: [findings, otherFindings, participants, surveys]
+      additionalProperties: false
+      properties:
+        findings: { type: array, items: { $ref: "#/components/schemas/LearningItem" } }
+        otherFindings: { type: integer, description: "How many linked findings the caller cannot see." }
+        participants: { type: array, items: { $ref: "#/components/schemas/CourseParticipant" } }
+        surveys: { type: array, items: { $ref: "#/components/schemas/CourseSurvey" } }
+    CourseParticipant:
+      type: object
+      required: [place, name, email, managerEmail]
+      additionalProperties: false
+      properties:
+        place: { type: integer, format: int64 }
+        name: { type: string }
+        email: { type: string }
+        managerEmail: { type: string }
+    CourseSurvey:
+      type: object
+      required: [audience, step, sent, recipients, replies, withheld, questions]
+      additionalProperties: false
+      properties:
+        audience: { type: string, enum: [participants, managers] }
+        step: { type: string }
+        sent: { type: array, items: { type: string, format: date } }
+        recipients: { type: integer }
+        replies: { type: integer }
+        withheld: { type: boolean, description: "With fewer than 5 replies, there are no counts or comments." }
+        questions: { type: array, items: { $ref: "#/components/schemas/SurveyQuestion" } }
+    SurveyQuestion:
+      type: object
+      description: Without options, it asks for an optional comment.
+      required: [id, name, options, comments]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        name: { type: string }
+        options: { type: array, items: { $ref: "#/components/schemas/SurveyOption" } }
+        comments: { type: array, items: { $ref: "#/components/schemas/SurveyComment" } }
+    SurveyOption:
+      type: object
+      required: [id, label]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        label: { type: string }
+        count: { type: integer }
+    SurveyComment:
+      type: object
+      required: [id, text]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        text: { type: string }
+    SurveyLink:
+      type: object
+      required: [address, path]
+      additionalProperties: false
+      properties:
+        address: { type: string }
+        path: { type: string }
+    SurveyForm:
+      type: object
+      required: [status, course, questions]
+      additionalProperties: false
+      properties:
+        status: { type: string, enum: [open, received, used, closed] }
+        course: { type: string }
+        questions: { type: array, items: { $ref: "#/components/schemas/SurveyQuestion" } }
+    SurveyReply:
+      type: object
+      required: [link]
+      additionalProperties: false
+      properties:
+        link: { type: string, maxLength: 500 }
+        answers: { type: object, additionalProperties: { type: string }, description: "By question id: the id of an option, or a comment." }
+    SharedLearningList:
+      type: object
+      required: [items]
+      additionalProperties: false
+      properties:
+        items: { type: array, items: { $ref: "#/components/schemas/SharedLearning" } }
+    SharedLearning:
+      type: object
+      description: A bulletin or a learning event.
+      required: [id, title, agencies]
+      additionalProperties: false
+      properties:
+        id: { type: string }
+        title: { type: string }
+        reference: { type: string, description: "Only for a full reader of its review." }
+        bulletin: { $ref: "#/components/schemas/Bulletin" }
+        event: { $ref: "#/components/schemas/LearningEventDetails" }
+        agencies: { type: array, items: { $ref: "#/components/schemas/AgencySharing" }, description: "All of them for a full reader, and otherwise only the caller's own." }
+    Bulletin:
+      type: object
+      required: [sent, edition, editionNote, summary, themes, files]
+      additionalProperties: false
+      properties:
+        sent: { type: string, format: date }
+        edition: { type: integer }
+        editionNote: { type: string }
+        summary: { type: string }
+        themes: { type: array, items: { type: string } }
+        files: { type: integer, description: "How many files it has." }
+    LearningEventDetails:
+      type: object
+      required: [startsAt, venue, stage]
+      additionalProperties: false
+      properties:
+        startsAt: { $ref: "#/components/schemas/When" }
+        venue: { type: string }
+        stage: { type: string, enum: [planned, held, cancelled] }
+    AgencySharing:
+      type: object
+      required: [agency, name, awaited, absent, hasContact]
+      additionalProperties: false
+      properties:
+        agency: { type: string }
+        name: { type: string }
+        awaited: { type: boolean }
+        absent: { type: boolean }
+        hasContact: { type: boolean }
+        attendee: { type: string }
+        role: { type: string, enum: [manager, auditor, lead-practitioner, other] }
+        briefedOn: { type: string, format: date }
+        briefed: { type: string }
+    LearningEntry:
+      oneOf:
+        - $ref: "#/components/schemas/RecordFinding"
+        - $ref: "#/components/schemas/ClassifyFinding"
+        - $ref: "#/components/schemas/ClassifyRecommendation"
+        - $ref: "#/components/schemas/ArrangeLearningEvent"
+        - $ref: "#/components/schemas/CancelLearningEvent"
+        - $ref: "#/components/schemas/RecordEventAttendance"
+        - $ref: "#/components/schemas/LinkFindings"
+        - $ref: "#/components/schemas/AddParticipants"
+        - $ref: "#/components/schemas/SendSurvey"
+        - $ref: "#/components/schemas/RemoveSurveyComment"
+      discriminator:
+        propertyName: do
+        mapping:
+          record-finding: "#/components/schemas/RecordFinding"
+          classify-finding: "#/components/schemas/ClassifyFinding"
+          classify-recommendation: "#/components/schemas/ClassifyRecommendation"
+          arrange-learning-event: "#/components/schemas/ArrangeLearningEvent"
+          cancel-learning-event: "#/components/schemas/CancelLearningEvent"
+          record-event-attendance: "#/components/schemas/RecordEventAttendance"
+          link-findings: "#/components/schemas/LinkFindings"
+          add-participants: "#/components/schemas/AddParticipants"
+          send-survey: "#/components/schemas/SendSurvey"
+          remove-survey-comment: "#/components/schemas/RemoveSurveyComment"
+    RecordFinding:
+      type: object
+      description: Records a finding with at least one theme.
+      required: [do, review, text, themes]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [record-finding] }
+        review: { type: string, maxLength: 200 }
+        text: { type: string, maxLength: 2000 }
+        themes: { type: array, items: { type: string, maxLength: 200 } }
+        goodPractice: { type: boolean }
+        repeated: { type: boolean }
+        shared: { type: boolean, description: "Lets the whole partnership read it. Only the business unit can change this." }
+        addressedBy: { type: array, items: { type: string, maxLength: 200 }, description: "The ids of recommendations and actions of the review." }
+        namesChecked: { type: boolean, description: "Goes ahead although the text seems to contain details of the case." }
+    ClassifyFinding:
+      type: object
+      description: Replaces everything about a finding except its text.
+      required: [do, review, finding, themes]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [classify-finding] }
+        review: { type: string, maxLength: 200 }
+        finding: { type: string, maxLength: 200 }
+        themes: { type: array, items: { type: string, maxLength: 200 } }
+        goodPractice: { type: boolean }
+        repeated: { type: boolean }
+        shared: { type: boolean, description: "Lets the whole partnership read it. Only the business unit can change this." }
+        addressedBy: { type: array, items: { type: string, maxLength: 200 }, description: "The ids of recommendations and actions of the review." }
+    ClassifyRecommendation:
+      type: object
+      description: Replaces the themes of a recommendation.
+      required: [do, review, recommendation]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [classify-recommendation] }
+        review: { type: string, maxLength: 200 }
+        recommendation: { type: string, maxLength: 200 }
+        themes: { type: array, items: { type: string, maxLength: 200 } }
+    ArrangeLearningEvent:
+      type: object
+      description: Invites agencies, or changes the `event` named.
+      required: [do, review, title, venue, startsAt, agencies]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [arrange-learning-event] }
+        review: { type: string, maxLength: 200 }
+        event: { type: string, maxLength: 200 }
+        title: { type: string, maxLength: 200 }
+        venue: { type: string, maxLength: 2000 }
+        startsAt: { $ref: "#/components/schemas/GivenWhen" }
+        agencies: { type: array, items: { type: string, maxLength: 200 } }
+        namesChecked: { type: boolean, description: "Goes ahead although the text seems to contain details of the case." }
+    CancelLearningEvent:
+      type: object
+      description: Cancels an event that has not been held.
+      required: [do, review, event]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [cancel-learning-event] }
+        review: { type: string, maxLength: 200 }
+        event: { type: string, maxLength: 200 }
+    RecordEventAttendance:
+      type: object
+      description: Records the agencies that came, and completes the step that holds the event.
+      required: [do, review, event, attended]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [record-event-attendance] }
+        review: { type: string, maxLength: 200 }
+        event: { type: string, maxLength: 200 }
+        attended: { type: array, items: { type: string, maxLength: 200 } }
+    LinkFindings:
+      type: object
+      description: Replaces the findings that a course teaches, except any that the caller cannot see.
+      required: [do, review]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [link-findings] }
+        review: { type: string, maxLength: 200 }
+        findings: { type: array, items: { type: string, maxLength: 200 } }
+    AddParticipants:
+      type: object
+      description: Adds people to a course. A repeated address counts once.
+      required: [do, review, list]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [add-participants] }
+        review: { type: string, maxLength: 200 }
+        list: { type: string, description: "One line for each person: name, email address and optionally the address of their manager." }
+    SendSurvey:
+      type: object
+      description: Sends a survey and completes its step, or reminds those who have not replied.
+      required: [do, review, audience]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [send-survey] }
+        review: { type: string, maxLength: 200 }
+        audience: { type: string, enum: [participants, managers] }
+        why: { type: string, description: "The reason for not following a rule." }
+    RemoveSurveyComment:
+      type: object
+      description: Deletes a comment. Only for the business unit.
+      required: [do, review, audience, comment]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [remove-survey-comment] }
+        review: { type: string, maxLength: 200 }
+        audience: { type: string, enum: [participants, managers] }
+        comment: { type: string, maxLength: 200 }
+    SharingEntry:
+      oneOf:
+        - $ref: "#/components/schemas/NameAttendee"
+        - $ref: "#/components/schemas/ConfirmShared"
+        - $ref: "#/components/schemas/RemindToShare"
+      discriminator:
+        propertyName: do
+        mapping:
+          name-attendee: "#/components/schemas/NameAttendee"
+          confirm-shared: "#/components/schemas/ConfirmShared"
+          remind-to-share: "#/components/schemas/RemindToShare"
+    NameAttendee:
+      type: object
+      description: Says who will attend a learning event.
+      required: [do, agency, name, role]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [name-attendee] }
+        agency: { type: string, maxLength: 200 }
+        name: { type: string, maxLength: 200 }
+        role: { type: string, enum: [manager, auditor, lead-practitioner, other] }
+    ConfirmShared:
+      type: object
+      description: Confirms which staff were briefed, and when.
+      required: [do, agency, "on", briefed]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [confirm-shared] }
+        agency: { type: string, maxLength: 200 }
+        "on": { type: string, format: date }
+        briefed: { type: string, maxLength: 2000 }
+    RemindToShare:
+      type: object
+      description: Emails the agencies that have not answered, at most once a day.
+      required: [do]
+      additionalProperties: false
+      properties:
+        do: { type: string, enum: [remind-to-share] }
     SharedNotes:
       type: object
       required: [notes]

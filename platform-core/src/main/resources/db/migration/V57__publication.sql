@@ -14,6 +14,7 @@ create table public_release (
   published_on date not null,
   updated_at datetime(6) not null,
   withdrawn boolean not null,
+  themes varchar(2000) not null,
   primary key (partnership, id),
   constraint public_release_subject foreign key (partnership, subject) references subject (partnership, id)
 ) engine = InnoDB default character set ascii collate ascii_bin;

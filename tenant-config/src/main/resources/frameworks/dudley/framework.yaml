@@ -1599,6 +1599,8 @@ reviews:
         stage: Actions
         after: [sab-sign-off]
         rule: DU-G-02
+        also carries: [DU-O-08]
+        makes: learning event
         limits:
           - rule: DU-H-21
             says: The learning event is held nine months after the review is commissioned.
@@ -1737,6 +1739,8 @@ reviews:
         stage: Report
         after: [tool-sent]
         rule: DU-G-11
+        also carries: [DU-O-01, DU-O-02, DU-O-03]
+        makes: learning event
         set by case: The framework does not set a deadline.
       audit-report:
         duty: Audit report sent to the sub group and the agencies
@@ -2056,6 +2060,7 @@ reviews:
         done: Participants surveyed
         event: the participants were surveyed
         who: learning-coordinator
+        makes: survey of participants
         rule: DU-H-22
         limits:
           - { not before: 3 months, of: course-completed-on }
@@ -2066,6 +2071,7 @@ reviews:
         done: Managers surveyed
         who: learning-coordinator
         after: [participants-survey]
+        makes: survey of managers
         rule: DU-O-07
         says: A further survey asks managers whether they have noticed an impact on the team or service.
         cites: Framework, Disseminating and Embedding Learning
@@ -2187,6 +2193,56 @@ reviews:
     scrutiny diary: yes
     referral: { rule: DU-Q-01, by: partnership-chair }
 
+  partnership-bulletin:
+    name: Partnership bulletin
+    concept: bulletin
+    rule: DU-O-09
+    matter: yes
+    reference prefix: BULLETIN
+    register: Learning bulletins
+    referral: { rule: DU-O-09, by: [business-manager, learning-group] }
+    steps:
+      bulletin-sent:
+        duty: Bulletin sent to every agency
+        task: Write and send the bulletin
+        done: Bulletin sent
+        who: business-manager
+        rule: DU-O-09
+        publishes: { as: bulletin, to: every agency }
+
+  multi-agency-course:
+    name: Multi-agency course
+    concept: training evaluation
+    rule: DU-O-06
+    matter: yes
+    reference prefix: COURSE
+    register: Training courses
+    columns: [course-completed-on]
+    referral:
+      rule: DU-O-06
+      by: learning-coordinator
+      asks:
+        course-completed-on: { rule: DU-H-22 }
+    steps:
+      participants-survey:
+        duty: Survey of participants
+        task: Survey the participants
+        done: Participants surveyed
+        who: learning-coordinator
+        rule: DU-H-22
+        makes: survey of participants
+        limits:
+          - { not before: 3 months, of: course-completed-on }
+          - { within: 3 months, of: course-completed-on, target: yes }
+      managers-survey:
+        duty: Survey of participants' managers
+        task: Survey the participants' managers
+        done: Managers surveyed
+        who: learning-coordinator
+        after: [participants-survey]
+        rule: DU-O-07
+        makes: survey of managers
+
   board-action-log:
     name: Board action log
     concept: meeting actions
@@ -2235,7 +2291,22 @@ papers:
     draft until: publication
     seen by: [{ who: sar-panel }, { who: business-manager }, { who: sar-reviewer }, { who: partnership-chair }, { who: sar-committee, after: final-draft }, { who: adults-board, after: committee-considers }, { who: dspp-executive, after: actions-agreed }]
 
+learning:
+  rule: DU-O-09
+  says: Immediate learning from a rapid review is shared as it is needed.
+  cites: Framework, Rapid Review Meeting
+  level: remind
+  also carries: [DU-U-02]
+  themes:
+    neglect: { name: Neglect, priority: yes }
+    preventing-harm: { name: Preventing harm, priority: yes }
+    exploitation: { name: Exploitation, priority: yes }
+
 rules:
+  - { rule: DU-O-01, says: "Agencies that are invited to the learning event of an audit must attend.", cites: "Framework, Learning Event", level: remind }
+  - { rule: DU-O-02, says: "Each agency names the person best placed to attend: a manager, the auditor or the lead practitioner.", cites: "Framework, Learning Event", level: remind }
+  - { rule: DU-O-03, says: "Those who attend share the findings within their own organisation.", cites: "Framework, Learning Event", level: remind }
+  - { rule: DU-O-08, says: "A learning event is held for each Safeguarding Adult Review.", cites: "Framework, Timescales", level: remind }
   - rule: DU-K-01
     says: The local authority notifies the national Panel.
     cites: Framework, Referral

@@ -1608,6 +1608,53 @@ reviews:
     scrutiny diary: yes
     referral: { rule: KE-Q-01, by: partnership-scrutineer }
 
+  partnership-bulletin:
+    name: Partnership bulletin
+    concept: bulletin
+    rule: KE-O-02
+    matter: yes
+    reference prefix: BULLETIN
+    register: Learning bulletins
+    referral: { rule: KE-O-02, by: [partnership-manager, practice-review-group] }
+    steps:
+      bulletin-sent:
+        duty: Bulletin sent to every agency
+        task: Write and send the bulletin
+        done: Bulletin sent
+        who: partnership-manager
+        rule: KE-O-02
+        publishes: { as: bulletin, to: every agency }
+
+  multi-agency-course:
+    name: Multi-agency course
+    concept: training evaluation
+    rule: KE-O-02
+    matter: yes
+    reference prefix: COURSE
+    register: Training courses
+    columns: [course-held-on]
+    referral:
+      rule: KE-O-02
+      by: partnership-manager
+      asks:
+        course-held-on: { name: Last day of the course, takes: date, personal: no, rule: KE-O-03 }
+    steps:
+      participants-survey:
+        duty: Survey of participants
+        task: Survey the participants
+        done: Participants surveyed
+        who: partnership-manager
+        rule: KE-O-03
+        makes: survey of participants
+      managers-survey:
+        duty: Survey of participants' managers
+        task: Survey the participants' managers
+        done: Managers surveyed
+        who: partnership-manager
+        after: [participants-survey]
+        rule: KE-O-03
+        makes: survey of managers
+
   board-action-log:
     name: Board action log
     concept: meeting actions
@@ -1636,7 +1683,15 @@ access:
       level: refuse
       assumed: Participants cannot see a case until they have confirmed that they have signed the agreement.
 
+learning:
+  rule: KE-O-01
+  says: Points for improvement are recorded before and during a review, so that they can be acted on and shared early.
+  cites: Framework, Embedding learning
+  level: remind
+  also carries: [KE-O-05]
+
 rules:
+  - { rule: KE-O-05, says: "Learning is classed as new, or as repeated from an earlier review.", cites: "Framework, Appendix B", level: remind }
   - rule: KE-K-05
     says: The national Panel is notified of all decisions on commissioning and publishing practice reviews.
     cites: "Framework, Strategic leadership and governance"

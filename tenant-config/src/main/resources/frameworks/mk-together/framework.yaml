@@ -1422,7 +1422,7 @@ reviews:
             cites: Handbook, Review terms of reference
             level: refuse
       actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: mk-together-team, after: [{ action-plan: signed-off }], rule: MK-N-11, for each: action }
-      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, also carries: [MK-O-01, MK-O-02, MK-O-03], publishes: { as: bulletin, to: every agency }, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
@@ -1955,7 +1955,7 @@ reviews:
             rule: MK-G-11
           smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
       actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: mk-together-team, after: [{ action-plan: signed-off }], rule: MK-N-11, for each: action }
-      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, also carries: [MK-O-01, MK-O-02, MK-O-03], publishes: { as: bulletin, to: every agency }, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
@@ -2396,7 +2396,7 @@ reviews:
           smart: { name: "Does every action state what will be done, by whom, by when, and how its impact will be measured?", takes: yes or no, personal: no, for: signed-off, must be: yes, rule: MK-N-08 }
           actions-with-dasp: { for: signed-off, rule: MK-N-06 }
       actions-accepted: { duty: Actions accepted by their owners, task: Ask each owner to accept their actions, done: Actions accepted by their owners, who: mk-together-team, after: [{ action-plan: signed-off }], rule: MK-N-11, for each: action }
-      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, stage: Actions }
+      learning-bulletin: { duty: Learning bulletin completed, task: Complete the learning bulletin, done: Learning bulletin completed, event: the learning bulletin was completed, who: review-group, after: [final-report], rule: MK-G-11, also carries: [MK-O-01, MK-O-02, MK-O-03], publishes: { as: bulletin, to: every agency }, stage: Actions }
       learning:
         duty: Action plan handed to the Delivery Group
         task: Hand over the action plan to the Delivery Group
@@ -4025,6 +4025,53 @@ reviews:
     scrutiny diary: yes
     referral: { rule: MK-Q-06, by: safeguarding-scrutineer }
 
+  partnership-bulletin:
+    name: Partnership bulletin
+    concept: bulletin
+    rule: MK-O-02
+    matter: yes
+    reference prefix: BULLETIN
+    register: Learning bulletins
+    referral: { rule: MK-O-02, by: [mk-together-team, review-group] }
+    steps:
+      bulletin-sent:
+        duty: Bulletin sent to every agency
+        task: Write and send the bulletin
+        done: Bulletin sent
+        who: mk-together-team
+        rule: MK-O-02
+        publishes: { as: bulletin, to: every agency }
+
+  multi-agency-course:
+    name: Multi-agency course
+    concept: training evaluation
+    rule: MK-O-07
+    matter: yes
+    reference prefix: COURSE
+    register: Training courses
+    columns: [course-held-on]
+    referral:
+      rule: MK-O-07
+      by: mk-together-team
+      asks:
+        course-held-on: { name: Last day of the course, takes: date, personal: no, rule: MK-O-07 }
+    steps:
+      participants-survey:
+        duty: Survey of participants
+        task: Survey the participants
+        done: Participants surveyed
+        who: mk-together-team
+        rule: MK-O-07
+        makes: survey of participants
+      managers-survey:
+        duty: Survey of participants' managers
+        task: Survey the participants' managers
+        done: Managers surveyed
+        who: mk-together-team
+        after: [participants-survey]
+        rule: MK-O-07
+        makes: survey of managers
+
   board-action-log:
     name: Board action log
     concept: meeting actions
@@ -4063,7 +4110,16 @@ papers:
     seen by: [{ who: review-group }, { who: dhr-panel }, { who: mk-together-team }, { who: mktsp, after: final-report }, { who: independent-reviewer }]
 
 # Rules that belong to no single step, and rules referred to by "also carries".
+learning:
+  rule: MK-O-06
+  says: The Local Case Review Panel identifies good practice to share across the system.
+  cites: Thresholds, Local Case Review Panel
+  level: remind
+
 rules:
+  - { rule: MK-O-01, says: "A learning bulletin is written when a practice review, Safeguarding Adults Review or Domestic Homicide Review concludes.", cites: "Thresholds, Appendix 1", level: remind }
+  - { rule: MK-O-02, says: "The Review Group produces learning bulletins and sends them out.", cites: "Handbook, Review terms of reference", level: remind }
+  - { rule: MK-O-03, says: "Members share the learning within their own agency.", cites: "Handbook, Review terms of reference", level: remind }
   - rule: MK-O-08
     says: The annual report gives evidence of the impact of learning from reviews and independent scrutiny.
     cites: Handbook, Safeguarding Partnership terms of reference

@@ -1306,6 +1306,53 @@ reviews:
         asks: { audit-report-document: { name: Audit report, takes: document, rule: ST-T-01, signs off: audit-report } }
       plan-monitored: { duty: Progress on the action plan reported, task: Report progress on the action plan, done: Progress on the action plan reported, who: performance-manager, phase: Actions, after: [{ findings-agreed: agreed }], reports on actions: yes, rule: ST-T-01 }
 
+  partnership-bulletin:
+    name: Partnership bulletin
+    concept: bulletin
+    rule: ST-O-01
+    matter: yes
+    reference prefix: BULLETIN
+    register: Learning bulletins
+    referral: { rule: ST-O-01, by: [head-of-safeguarding, learning-and-improvement-panel] }
+    steps:
+      bulletin-sent:
+        duty: Bulletin sent to every agency
+        task: Write and send the bulletin
+        done: Bulletin sent
+        who: head-of-safeguarding
+        rule: ST-O-01
+        publishes: { as: bulletin, to: every agency }
+
+  multi-agency-course:
+    name: Multi-agency course
+    concept: training evaluation
+    rule: ST-O-02
+    matter: yes
+    reference prefix: COURSE
+    register: Training courses
+    columns: [course-held-on]
+    referral:
+      rule: ST-O-02
+      by: head-of-safeguarding
+      asks:
+        course-held-on: { name: Last day of the course, takes: date, personal: no, rule: ST-O-02 }
+    steps:
+      participants-survey:
+        duty: Survey of participants
+        task: Survey the participants
+        done: Participants surveyed
+        who: head-of-safeguarding
+        rule: ST-O-02
+        makes: survey of participants
+      managers-survey:
+        duty: Survey of participants' managers
+        task: Survey the participants' managers
+        done: Managers surveyed
+        who: head-of-safeguarding
+        after: [participants-survey]
+        rule: ST-O-02
+        makes: survey of managers
+
   board-action-log:
     name: Board action log
     concept: meeting actions
@@ -1348,6 +1395,13 @@ papers:
     drawn from: malr-draft
     draft until: malr-sign-off
     seen by: [{ who: learning-and-improvement-panel }, { who: head-of-safeguarding }, { who: board-administrator }, { who: performance-manager, after: malr-sign-off }, { who: safeguarding-board, after: malr-sign-off }]
+
+learning:
+  rule: ST-O-05
+  says: The findings of all reviews, audits and forums are brought together.
+  cites: Policy, Introduction
+  level: remind
+  also carries: [ST-O-03]
 
 rules:
   - rule: ST-K-03

@@ -1396,6 +1396,53 @@ reviews:
         if they disagree: not set
         asks: { audit-conclusions: { name: Findings, takes: text, for: agreed, rule: NA-S-03 } }
 
+  partnership-bulletin:
+    name: Partnership bulletin
+    concept: bulletin
+    rule: NA-C-31
+    matter: yes
+    reference prefix: BULLETIN
+    register: Learning bulletins
+    referral: { rule: NA-C-31, by: [business-manager, safeguarding-partners] }
+    steps:
+      bulletin-sent:
+        duty: Bulletin sent to every agency
+        task: Write and send the bulletin
+        done: Bulletin sent
+        who: business-manager
+        rule: NA-C-31
+        publishes: { as: bulletin, to: every agency }
+
+  multi-agency-course:
+    name: Multi-agency course
+    concept: training evaluation
+    rule: NA-C-31
+    matter: yes
+    reference prefix: COURSE
+    register: Training courses
+    columns: [course-held-on]
+    referral:
+      rule: NA-C-31
+      by: business-manager
+      asks:
+        course-held-on: { name: Last day of the course, takes: date, personal: no, rule: NA-C-31 }
+    steps:
+      participants-survey:
+        duty: Survey of participants
+        task: Survey the participants
+        done: Participants surveyed
+        who: business-manager
+        rule: NA-C-31
+        makes: survey of participants
+      managers-survey:
+        duty: Survey of participants' managers
+        task: Survey the participants' managers
+        done: Managers surveyed
+        who: business-manager
+        after: [participants-survey]
+        rule: NA-C-31
+        makes: survey of managers
+
   board-action-log:
     name: Board action log
     concept: meeting actions

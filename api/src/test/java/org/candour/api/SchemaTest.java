@@ -60,6 +60,14 @@ import org.candour.api.frameworks.PolicyResponse;
 import org.candour.api.history.PastReviewResponse;
 import org.candour.api.imports.ImportResponse;
 import org.candour.api.json.WireCodes;
+import org.candour.api.learning.CaseLearningResponse;
+import org.candour.api.learning.LearningCommandParser;
+import org.candour.api.learning.LearningItemResponse;
+import org.candour.api.learning.LearningResponse;
+import org.candour.api.learning.SharedLearningResponse;
+import org.candour.api.learning.SharingCommandParser;
+import org.candour.api.learning.SurveyLinkResource;
+import org.candour.api.learning.SurveyQuestionResponse;
 import org.candour.api.meetings.AgendaItemResponse;
 import org.candour.api.meetings.AttendeeResponse;
 import org.candour.api.meetings.BodyResponse;
@@ -171,6 +179,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.calendar.Closure;
 import org.candour.engine.calendar.MovedDate;
 import org.candour.engine.documents.CommentTask;
+import org.candour.engine.learning.Course;
 import org.candour.engine.people.Vacancy;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleaseStatus;
@@ -424,6 +433,26 @@ class SchemaTest {
           Map.entry("ReleaseMatch", PublicationResponse.MatchResponse.class),
           Map.entry("ReleaseChecker", PublicationResponse.CheckerResponse.class),
           Map.entry("PublicRelease", PublicReleaseResponse.class),
+          Map.entry("Learning", LearningResponse.class),
+          Map.entry("Theme", LearningResponse.ThemeResponse.class),
+          Map.entry("LearningItem", LearningItemResponse.class),
+          Map.entry("LearningAction", LearningItemResponse.ActionTaken.class),
+          Map.entry("CaseLearning", CaseLearningResponse.class),
+          Map.entry("ReviewLearning", CaseLearningResponse.ReviewLearning.class),
+          Map.entry("LearningWithEarlier", CaseLearningResponse.EntryResponse.class),
+          Map.entry("Course", CaseLearningResponse.CourseResponse.class),
+          Map.entry("CourseParticipant", Course.Participant.class),
+          Map.entry("CourseSurvey", CaseLearningResponse.SurveyResponse.class),
+          Map.entry("SurveyQuestion", SurveyQuestionResponse.class),
+          Map.entry("SurveyOption", SurveyQuestionResponse.OptionResponse.class),
+          Map.entry("SurveyComment", SurveyQuestionResponse.CommentResponse.class),
+          Map.entry("SurveyLink", CaseLearningResponse.SurveyLinkResponse.class),
+          Map.entry("SurveyForm", SurveyLinkResource.SurveyFormResponse.class),
+          Map.entry("SharedLearningList", SharedLearningResponse.All.class),
+          Map.entry("SharedLearning", SharedLearningResponse.class),
+          Map.entry("Bulletin", SharedLearningResponse.BulletinResponse.class),
+          Map.entry("LearningEventDetails", SharedLearningResponse.EventResponse.class),
+          Map.entry("AgencySharing", SharedLearningResponse.AgencyResponse.class),
           Map.entry("PublicPage", PublicPageResponse.class),
           Map.entry("ReportTasks", ReportTasksResponse.class),
           Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
@@ -606,6 +635,18 @@ class SchemaTest {
     Set<String> described = new TreeSet<>();
     SCHEMAS.at("/MinutesEntry/discriminator/mapping").fieldNames().forEachRemaining(described::add);
     assertEquals(MinutesCommandParser.names(), described);
+  }
+
+  @Test
+  void describes_every_learning_command_and_no_other() {
+    assertEquals(LearningCommandParser.names(), commands("LearningEntry"));
+    assertEquals(SharingCommandParser.names(), commands("SharingEntry"));
+  }
+
+  private static Set<String> commands(String schema) {
+    Set<String> described = new TreeSet<>();
+    SCHEMAS.path(schema).at("/discriminator/mapping").fieldNames().forEachRemaining(described::add);
+    return described;
   }
 
   @Test

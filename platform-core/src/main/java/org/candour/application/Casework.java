@@ -27,6 +27,9 @@ import org.candour.application.files.FileKeys;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.history.HistoryService;
 import org.candour.application.home.HomeService;
+import org.candour.application.learning.LearningService;
+import org.candour.application.learning.SharingService;
+import org.candour.application.learning.SurveyService;
 import org.candour.application.letters.LetterService;
 import org.candour.application.mail.MailService;
 import org.candour.application.matters.MatterService;
@@ -245,6 +248,21 @@ public class Casework {
 
   public SharedNoteService sharedNotes() {
     return new SharedNoteService(runner, queries);
+  }
+
+  /** Returns the service for findings, and for the learning of one case or matter. */
+  public LearningService learning() {
+    return new LearningService(runner, queries, MatterFollowUp::after);
+  }
+
+  /** Returns the service through which agencies answer bulletins and learning events. */
+  public SharingService sharing() {
+    return new SharingService(runner, queries);
+  }
+
+  /** Returns the service for the links of course surveys. */
+  public SurveyService surveys() {
+    return new SurveyService(queries.store(), queries.cache(), queries.clock());
   }
 
   public LetterService letters() {

@@ -324,7 +324,7 @@ class CaseEntryDescriptionsTest {
         new CommissionEvent.ReviewerReplied("r1", 77, TEXT),
         new CommissionEvent.ReviewerRemoved("r1", "appointment-1", REASON),
         new PublicationEvent.ReleasePrepared(
-            "r1", "returns", Optional.empty(), List.of(37L), Map.of()),
+            "r1", "returns", Optional.empty(), List.of(37L), List.of(), Map.of()),
         new PublicationEvent.ReleaseSubmitted("r1", "returns", 80, MO, 2, 1, Map.of()),
         new PublicationEvent.ReleaseReturned("r1", "returns", 80, REASON),
         new PublicationEvent.ReleaseConfirmed("r1", "returns", 80),

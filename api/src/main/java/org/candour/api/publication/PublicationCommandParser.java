@@ -1,5 +1,6 @@
 package org.candour.api.publication;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +47,8 @@ public record PublicationCommandParser(
         json.text("title"),
         json.narrative("summary"),
         json.optionalText("reviewer").orElse(""),
-        json.optionalText("editionNote").orElse(""));
+        json.optionalText("editionNote").orElse(""),
+        List.copyOf(json.texts("themes")));
   }
 
   private PublicationCommand submit() {

@@ -75,7 +75,8 @@ public record PublicationResponse(
                           draft.title(),
                           draft.summary(),
                           draft.reviewer(),
-                          draft.editionNote())),
+                          draft.editionNote(),
+                          draft.themes())),
           release.problems().stream().map(Reason::says).toList(),
           release.search().map(search -> search.parts().stream().map(SearchResponse::of).toList()),
           release.checkers().stream()
@@ -113,7 +114,8 @@ public record PublicationResponse(
       String title,
       String summary,
       String reviewer,
-      String editionNote) {}
+      String editionNote,
+      List<String> themes) {}
 
   /** What the search found in one file, or in the public page's text. */
   public record SearchResponse(

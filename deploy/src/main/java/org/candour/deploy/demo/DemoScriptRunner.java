@@ -47,10 +47,10 @@ import org.candour.engine.commission.Commission;
  * Runs the script of one demo case, line by line.
  *
  * <p>Each line is a REST API request body plus {@code by}, the acting user. {@code refer} opens the
- * case, {@code matter} opens a matter, {@code call} calls a meeting of a body under the alias
- * {@code as}, and {@code at} names the meeting at which a line happens. Later lines can refer to
- * results as {@code $case} and {@code $item}. {@link DemoScriptActions} handles the other kinds of
- * line.
+ * case, {@code case of} finds an existing one by name, {@code matter} opens a matter, {@code call}
+ * calls a meeting of a body under the alias {@code as}, and {@code at} names the meeting at which a
+ * line happens. Later lines can refer to results as {@code $case} and {@code $item}. {@link
+ * DemoScriptActions} handles the other kinds of line.
  */
 final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final Casework casework;
@@ -59,6 +59,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   private final DemoScriptDates dates;
   private final DemoScriptActions actions;
   private final DemoDocuments documents;
+  private final DemoLearningLines learning;
   private final Map<String, String> variables = new HashMap<>();
   private final Map<String, String> bodies = new HashMap<>();
 
@@ -73,6 +74,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     this.framework = framework;
     this.dates = dates;
     this.documents = documents;
+    this.learning = new DemoLearningLines(casework);
     this.actions = new DemoScriptActions(casework, documents, framework);
   }
 
@@ -103,6 +105,11 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
           .files()
           .releases()
           .ifPresent(releases -> releases.run(user, reference(), line, framework));
+    } else if (DemoLearningLines.handles(line)) {
+      learning.run(user, reference(), line);
+    } else if (line.has("case of")) {
+      variables.put(
+          "$case", casework.lists().find(user, take(line, "case of"), 1).rows().get(0).reference());
     } else if (line.has("call")) {
       call(user, line);
     } else if (line.has("agenda")) {

@@ -205,6 +205,20 @@ public class DemoSeeder {
     return runScripts(partnership, DemoDataFiles.read(partnership.value()));
   }
 
+  /**
+   * Adds findings, bulletins, events and courses to the seeded partnerships. Returns a reason for
+   * each script that stopped early.
+   */
+  public List<String> addLearning() {
+    return provisioner.bundled().stream()
+        .flatMap(partnership -> addLearning(partnership).stream())
+        .toList();
+  }
+
+  List<String> addLearning(PartnershipId partnership) {
+    return runScripts(partnership, DemoDataFiles.read("learning").path(partnership.value()));
+  }
+
   /** Adds the demo's audits. Returns a reason for each one that stopped early. */
   public List<String> addAudits() {
     return DemoDataFiles.read("audits")

@@ -71,6 +71,7 @@ public class DemoHistoryJob implements Job {
     try {
       seeder.addAudits().forEach(why -> LOG.warning(() -> "A demo audit stopped early: " + why));
       history.seed();
+      seeder.addLearning().forEach(why -> LOG.warning(() -> "A demo script stopped early: " + why));
       reports.seed();
       LOG.info("The demo's history has been added");
     } catch (RuntimeException e) {

@@ -60,6 +60,19 @@ class AfterDecisionPagesIT extends BrowserTest {
   }
 
   @Test
+  void learning() {
+    BrowserUser user = signedIn("dudley", "Angela Dunn");
+    String tab = demoCase(user, "Kenneth Bolam") + "/learning";
+    checkAll(
+        "/p/dudley/learning",
+        "/p/dudley/learning/shared",
+        tab,
+        tab + "?form=finding&review=review-1",
+        tab + "?form=event&review=review-1",
+        "/survey/dudley/unknown");
+  }
+
+  @Test
   void family_contact() {
     String contacts =
         demoCase(signedIn("mk-together", "Grace Adeyemi"), "Raymond Tolley") + "/contacts";

@@ -118,6 +118,11 @@ class CanaryCoverageTest {
           Map.entry(
               Canary.RELEASE_REASON,
               "ReturnRelease ReleaseReturned WithdrawRelease ReleaseWithdrawn"),
+          Map.entry(Canary.FINDING, "RecordFinding FindingRecorded"),
+          Map.entry(Canary.LEARNING_EVENT, "ArrangeLearningMeeting LearningMeetingArranged"),
+          Map.entry(Canary.ATTENDEE, "NameAttendee AttendeeNamed"),
+          Map.entry(Canary.BRIEFING, "ConfirmLearningShared LearningShared"),
+          Map.entry(Canary.PARTICIPANT, "AddParticipants ParticipantAdded"),
           Map.entry(Canary.SHARED_NOTE, "AddCaseNote CaseNoteAdded"),
           Map.entry(Canary.REPORT_TEXT, "SaveReportSection ReportSectionSaved"),
           Map.entry(Canary.PERIOD_REPORT_TEXT, "WriteSection"),

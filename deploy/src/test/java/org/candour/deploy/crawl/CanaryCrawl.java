@@ -237,6 +237,7 @@ final class CanaryCrawl {
         this::find,
         word -> user.form(pages + "/cases", "&text=" + word),
         this::searchForPerson,
+        word -> get("listLearning", subject.api() + "/learning?text=" + word),
         word -> get("listCases", subject.api() + "/cases?text=" + word),
         word -> get("listActions", subject.api() + "/actions?which=all&text=" + word));
   }

@@ -25,6 +25,11 @@ final class CanaryRoutes {
           "getContacts",
           "getRecommendations",
           "listSharedNotes",
+          "listLearning",
+          "getCaseLearning",
+          "getSharedLearning",
+          "GET /p/{partnership}/learning/shared/{learningItem}/files/{number}",
+          "getBulletinFile",
           "getCommission",
           "listYourReviews",
           "GET /p/{partnership}/cases/{reference}/reviewer",
@@ -152,7 +157,7 @@ final class CanaryRoutes {
       case "meeting" ->
           path.matches(".*\\{meeting}(/minutes)?") ? bothMeetings() : subject.ids(name);
       case "step" -> subject.ids(kindOfStep(path));
-      case "businessItem" -> subject.ids(name);
+      case "businessItem", "learningItem" -> subject.ids(name);
       case "file" ->
           path.contains("{businessItem}")
               ? subject.ids("business paper")

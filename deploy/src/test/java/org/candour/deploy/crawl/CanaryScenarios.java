@@ -114,6 +114,7 @@ final class CanaryScenarios {
     business.publishMeeting();
     business.openMatter();
     business.draftReports();
+    new CanaryLearning(mk).course();
     return mk;
   }
 
@@ -139,6 +140,7 @@ final class CanaryScenarios {
     release.submitAndReturn();
     release.prepare(Canary.PUBLISHED_TEXT, files);
     release.publish("'hosted': true");
+    new CanaryLearning(mk).bulletin();
     new CanarySteps(mk).attach(UNIT, "draft-report&document=review-report", Canary.DRAFT_FILE);
     return mk;
   }

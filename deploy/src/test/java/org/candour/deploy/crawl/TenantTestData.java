@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.config.BundledFrameworks;
@@ -108,6 +109,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     Map<String, String> all = values(unit, story, aCase, meeting);
     all.put("mark", mark);
     aPastReview(unit, base, mark, all);
+    someLearning(unit, base, aCase, mark, all);
     String school =
         "{'do': 'add-organisation', 'agency': 'education', 'name': 'School of " + mark + "'}";
     all.put(
@@ -578,6 +580,84 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         unit.send(new CrawlRequest("", "GET", base + "/sandbox", "", "", Map.of())).isSuccessful();
     JsonNode sandbox = open ? get(unit, base + "/sandbox") : post(unit, base + "/sandbox", "{}");
     all.put("plays", sandbox.path("plays").asText());
+  }
+
+  /** Records a finding and a learning event. The only bulletin with a file is the demo's. */
+  private static void someLearning(
+      CrawlUser unit, String base, String aCase, String mark, Map<String, String> all) {
+    String start = "{'review': 'review-1', 'namesChecked': true, 'do': ";
+    String day = LocalDate.now(LONDON).toString();
+    post(
+        unit,
+        aCase + "/learning",
+        start + "'record-finding', 'text': '" + mark + "', 'themes': ['neglect']}");
+    JsonNode review =
+        post(
+                unit,
+                aCase + "/learning",
+                start
+                    + "'arrange-learning-event', 'title': '"
+                    + mark
+                    + "', 'venue': 'Room 1', 'startsAt': '"
+                    + day
+                    + "', 'agencies': ['"
+                    + all.getOrDefault("agencies", "")
+                    + "']}")
+            .at("/reviews/0");
+    String finding = review.at("/items/0/item/id").asText();
+    String event = review.at("/shared/0/id").asText();
+    all.putAll(
+        Map.of(
+            "finding",
+            finding,
+            "findings",
+            finding,
+            "learningItem",
+            event,
+            "recordLearning:event",
+            event,
+            "attended",
+            all.getOrDefault("agencies", ""),
+            "themes",
+            "neglect",
+            "theme",
+            "neglect",
+            "recordLearning:startsAt",
+            day,
+            "answerSharedLearning:on",
+            day));
+    for (String text :
+        List.of(
+            "recordLearning:text",
+            "recordLearning:venue",
+            "recordLearning:list",
+            "answerSharedLearning:name",
+            "briefed")) {
+      all.put(text, "A few words.");
+    }
+    all.putAll(
+        Map.of(
+            "listLearning:kind",
+            "findings",
+            "/learning:kind",
+            "findings",
+            "/learning:form",
+            "finding",
+            "/learning:item",
+            ""));
+    if (base.endsWith("/mk-together")) {
+      Supplier<Optional<String>> bulletin =
+          () ->
+              get(unit, base + "/learning/shared")
+                  .path("items")
+                  .valueStream()
+                  .filter(item -> item.has("bulletin"))
+                  .map(item -> item.path("id").asText())
+                  .findFirst();
+      Polling.until("the demo has its bulletin", () -> bulletin.get().isPresent());
+      Stream.of("getBulletinFile", "{learningItem}/files")
+          .forEach(route -> all.put(route + ":learningItem", bulletin.get().orElseThrow()));
+    }
   }
 
   /** Imports a review with one action. The API's removals are refused, so that both remain. */

@@ -91,16 +91,16 @@ class DemoContentTest {
     publicPage = new PublicPageService(own.store(), cache, CLOCK, storage);
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
-    List<String> stoppedEarly =
+    DemoSeeder seeder =
         new DemoSeeder(
-                null,
-                provisioner,
-                casework,
-                new DemoDocumentGenerator(attachments, packs, publications, publicPage),
-                CLOCK)
-            .open();
-    assertEquals(List.of(), stoppedEarly);
+            null,
+            provisioner,
+            casework,
+            new DemoDocumentGenerator(attachments, packs, publications, publicPage),
+            CLOCK);
+    assertEquals(List.of(), seeder.open());
     new DemoHistory(provisioner, casework).seed();
+    assertEquals(List.of(), seeder.addLearning());
     queries = new QueryRunner(own.store(), cache, CLOCK);
     generator = new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger);
     generator.run("node", true);

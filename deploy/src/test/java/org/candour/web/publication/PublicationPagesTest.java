@@ -64,7 +64,10 @@ class PublicationPagesTest {
     return render(
         "prepare.vm",
         PrepareReleasePage.of(
-            view, review.release(), PrepareReleasePage.initial(view, review.release()), List.of()));
+            review.view("mo"),
+            review.release(),
+            PrepareReleasePage.initial(view, review.release()),
+            List.of()));
   }
 
   private long attachToStep() {
@@ -87,7 +90,7 @@ class PublicationPagesTest {
             render(
                 "prepare.vm",
                 PrepareReleasePage.of(
-                    review.view("mo").caseView(),
+                    review.view("mo"),
                     review.release(),
                     PrepareReleasePage.initial(review.view("mo").caseView(), review.release()),
                     List.of())))
@@ -137,14 +140,16 @@ class PublicationPagesTest {
   @Test
   void the_public_page_answers_200_then_410_and_404_for_anything_unreleased() {
     PublicSite site = site(review.partnership.value());
-    PublicSite.Html nowhere = site("Not a partnership").list("", "");
+    PublicSite.Html nowhere = site("Not a partnership").list("", "", "");
     assertThat(nowhere.status()).isEqualTo(404);
-    assertThat(site.list("", "")).isEqualTo(nowhere);
+    assertThat(site.list("", "", "")).isEqualTo(nowhere);
     review.published();
     String id = review.publicRow().id();
 
-    assertThat(site.list("", "").text()).contains("Child A", id).doesNotContain("<script", "<form");
-    assertThat(site.list("review", "2025").text()).doesNotContain(id);
+    assertThat(site.list("", "", "").text())
+        .contains("Child A", id)
+        .doesNotContain("<script", "<form");
+    assertThat(site.list("review", "2025", "").text()).doesNotContain(id);
     assertThat(((PublicSite.Html) site.release(id)).text())
         .contains("Ruth Vale", "&lt;b&gt;did not")
         .doesNotContain("Nia", review.reference);

@@ -3,6 +3,8 @@ package org.candour.application.cases;
 import java.util.List;
 import org.candour.application.agenda.AgendaRaiser;
 import org.candour.application.mail.AssignmentNotifier;
+import org.candour.application.mail.LearningNotifier;
+import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.ReportNotifier;
 import org.candour.application.request.CommandContext;
 import org.candour.application.webhooks.WebhookEnqueuer;
@@ -22,6 +24,9 @@ final class CaseListeners {
           new ReportTaskProjector(),
           new CommentTaskProjector(),
           CaseListeners::enqueueMail,
+          (context, update) ->
+              new LearningNotifier(MailEnqueuer.of(context.request()))
+                  .enqueue(update.caseId(), update.appended(), update.journal()),
           (context, update) ->
               new AgendaRaiser(context)
                   .listCompletedSteps(

@@ -31,6 +31,8 @@ public sealed interface Command
         MinutesCommand,
         NewMeetingCommand,
         OrganisationCommand,
+        LearningCommand,
+        SharingCommand,
         NoteCommand,
         PackCommand,
         PeopleCommand,

@@ -30,8 +30,22 @@ public sealed interface PublicationCommand extends Command {
       String title,
       String summary,
       String reviewer,
-      String editionNote)
-      implements PublicationCommand {}
+      String editionNote,
+      List<String> themes)
+      implements PublicationCommand {
+    /** Chooses content that has no themes. */
+    public PrepareRelease(
+        String review,
+        String step,
+        Optional<String> answer,
+        List<Long> files,
+        String title,
+        String summary,
+        String reviewer,
+        String editionNote) {
+      this(review, step, answer, files, title, summary, reviewer, editionNote, List.of());
+    }
+  }
 
   /**
    * Sends a draft to a second person.

@@ -96,7 +96,12 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
   private String publicationDate() {
     return view.caseView().assessment().reviews().stream()
         .flatMap(review -> review.steps().stream())
-        .filter(step -> !step.isDone() && PublicationRules.of(step.step()).isPresent())
+        .filter(
+            step ->
+                !step.isDone()
+                    && PublicationRules.of(step.step())
+                        .filter(rules -> !rules.toEveryAgency())
+                        .isPresent())
         .flatMap(step -> step.planned().stream())
         .map(day -> LondonTime.format(day.day()))
         .findFirst()

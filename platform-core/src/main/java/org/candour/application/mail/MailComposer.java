@@ -27,17 +27,21 @@ record MailComposer(MailEnqueuer context) {
       return Optional.empty();
     }
     Framework framework = inForce.get();
-    if (MailKind.of(first.kind()) == MailKind.NOTICE && isExpired(first)) {
-      // Fail it rather than drop it: the notice must still be given.
+    if ((MailKind.of(first.kind()) == MailKind.NOTICE || SurveyLinkIssuer.handles(first))
+        && isExpired(first)) {
+      // Fail it rather than drop it: a notice or survey must still be sent.
+
       end(rows, OutboxRow.State.FAILED, MailFailure.AWAY.code());
       return Optional.empty();
     }
     MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
-    if (TeamMailboxNotifier.handles(first)) {
+    if (TeamMailboxNotifier.handles(first) || SurveyLinkIssuer.handles(first)) {
       Optional<RenderedMail> copy =
           isExpired(first)
               ? Optional.empty()
-              : new TeamMailboxNotifier(context).render(first, framework, sender);
+              : SurveyLinkIssuer.handles(first)
+                  ? new SurveyLinkIssuer(context).render(first, framework, sender)
+                  : new TeamMailboxNotifier(context).render(first, framework, sender);
       if (copy.isEmpty()) {
         end(rows, OutboxRow.State.DROPPED, "");
       }

@@ -71,6 +71,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
               context.now(), sender, row, caseRow.reference(), loaded)
           .render();
     }
+    if (LearningNotifier.handles(row.about())) {
+      return new LearningNotifier(context).render(row, loaded);
+    }
     if (ActionNotifier.isAction(row.about())) {
       return action(row, caseRow, loaded);
     }

@@ -29,7 +29,9 @@ public enum MailKind {
   /** The pack for a meeting is ready to read. Sent as a separate email. */
   PAPERS("Meeting papers", "mail about a meeting"),
   /** An invitation link for a new user. Sent as a separate email. */
-  INVITED("Account invitation", "mail about an invitation");
+  INVITED("Account invitation", "mail about an invitation"),
+  /** A link to a course survey, for a person who is not a user. Sent as a separate email. */
+  SURVEY("Course survey", "mail about a survey");
 
   private final String label;
 

@@ -80,6 +80,9 @@ record MailViewBuilder(RequestContext request) {
   }
 
   private String recipient(OutboxRow row) {
+    if (SurveyLinkIssuer.handles(row)) {
+      return "A course participant or their manager";
+    }
     return TeamMailboxNotifier.handles(row)
         ? new TeamMailboxNotifier(MailEnqueuer.of(request))
             .organisation(row.about())

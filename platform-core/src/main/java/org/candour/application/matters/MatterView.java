@@ -69,7 +69,7 @@ public record MatterView(
   /**
    * Summarises a matter from an assessment and journal that are already filtered for the reader.
    */
-  static Optional<MatterView> of(Assessment assessment, List<JournalEntry> journal) {
+  public static Optional<MatterView> of(Assessment assessment, List<JournalEntry> journal) {
     return assessment
         .matter()
         .map(matter -> of(matter, assessment, new MatterAnswers(journal, assessment.knownAt())));

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,8 @@ import org.candour.application.store.admin.SandboxId;
 import org.candour.application.store.publication.ReleaseRepository;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -48,7 +51,11 @@ public class PublicPageService {
 
   /** What anyone may read of a partnership. */
   public record Site(
-      PartnershipId partnership, String name, Instant since, List<ReleaseRow> releases) {}
+      PartnershipId partnership,
+      String name,
+      Instant since,
+      List<ReleaseRow> releases,
+      Themes themes) {}
 
   /**
    * The public page as the business unit manages it.
@@ -128,19 +135,20 @@ public class PublicPageService {
       PartnershipId partnership, Function<Store.Tx, List<ReleaseRow>> query) {
     return store.inIdempotentTransaction(
         tx ->
-            setting(partnership, tx)
-                .map(
-                    on ->
-                        new Site(partnership, name(partnership, tx), on.since(), query.apply(tx))));
+            setting(partnership, tx).map(on -> site(partnership, tx, on.since(), query.apply(tx))));
   }
 
-  private String name(PartnershipId partnership, Store.Tx tx) {
+  private Site site(
+      PartnershipId partnership, Store.Tx tx, Instant since, List<ReleaseRow> releases) {
     Instant now = queries.now();
-    return new PartnershipData(partnership, tx, cache, now)
-        .history()
-        .on(LondonTime.dayOf(now))
-        .map(Framework::name)
-        .orElse("");
+    LocalDate today = LondonTime.dayOf(now);
+    FrameworkHistory history = new PartnershipData(partnership, tx, cache, now).history();
+    return new Site(
+        partnership,
+        history.on(today).map(Framework::name).orElse(""),
+        since,
+        releases,
+        history.themes(today));
   }
 
   /** Writes a file of a release that {@link #release} returned. */

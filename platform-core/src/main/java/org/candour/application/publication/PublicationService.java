@@ -226,10 +226,13 @@ public class PublicationService {
     ReleaseRepository releases = context.tx().repository(ReleaseRepository.class);
     if (command instanceof PublicationCommand.PublishRelease) {
       ReleaseStatus status = ReleaseStatus.of(command.review(), command.step(), journal);
-      releases.save(
-          context.partnership(),
-          row(opened.row().id(), release.rules(), status, copies, context.now()));
-    } else if (command instanceof PublicationCommand.WithdrawRelease) {
+      if (!release.rules().toEveryAgency()) {
+        releases.save(
+            context.partnership(),
+            row(opened.row().id(), release.rules(), status, copies, context.now()));
+      }
+    } else if (command instanceof PublicationCommand.WithdrawRelease
+        && release.status().latest().filter(ReleaseStatus.Edition::isPublic).isPresent()) {
       release
           .published()
           .ifPresent(row -> releases.save(context.partnership(), row.asWithdrawn(context.now())));
@@ -281,7 +284,8 @@ public class PublicationService {
         status.editions().get(0).day(),
         now,
         false,
-        copies);
+        copies,
+        content.themes());
   }
 
   private static RollbackException notFound() {

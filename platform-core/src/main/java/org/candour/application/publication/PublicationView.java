@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -47,6 +48,10 @@ public record PublicationView(
                 PublicationChecklist.isInSight(review, step)
                     || begun.contains(new ReviewStepKey(review.review(), step.step().id())))
         .toList();
+  }
+
+  public Themes themes() {
+    return caseView.frameworks().themes(today);
   }
 
   public Optional<ReleaseView> release(String review, String step) {

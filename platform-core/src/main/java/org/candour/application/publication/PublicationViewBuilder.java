@@ -2,7 +2,9 @@ package org.candour.application.publication;
 
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +32,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.SignificantDate;
+import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.publication.ReleasableFiles;
 import org.candour.engine.publication.ReleaseDraft;
@@ -64,6 +67,7 @@ final class PublicationViewBuilder {
     for (ReviewStatus review : view.assessment().reviews()) {
       PublicationView.steps(view, review).forEach(step -> releases.add(release(review, step)));
     }
+    releases.sort(Comparator.comparing(release -> release.rules().toEveryAgency()));
     if (releases.isEmpty()) {
       return Optional.empty();
     }
@@ -95,6 +99,7 @@ final class PublicationViewBuilder {
             .orElse(
                 new PublicationRules(
                     ReleaseKind.REVIEW,
+                    false,
                     Optional.empty(),
                     List.of(),
                     false,
@@ -119,7 +124,15 @@ final class PublicationViewBuilder {
                     request
                         .tx()
                         .repository(ReleaseRepository.class)
-                        .find(request.partnership(), id)),
+                        .find(request.partnership(), id)
+                        .or(
+                            () ->
+                                new LearningJournal(journal)
+                                    .bulletin(id)
+                                    .map(
+                                        bulletin ->
+                                            BulletinContent.of(
+                                                request, opened.row().id(), journal, bulletin)))),
         new PublicationChecklist(review, step, authority.day())
             .items(releasable, status.draft().flatMap(draft -> draft.event().answer())),
         offered,
@@ -187,7 +200,8 @@ final class PublicationViewBuilder {
   }
 
   /**
-   * The business unit, the step's owner and those who decided in the review, if they can read it.
+   * The business unit, the step's owner, those who decided in the review and those who may open
+   * such a matter, if they can read it.
    */
   private List<PersonId> checkers(ReviewStatus review, StepStatus step, ReleaseDraft draft) {
     Set<Owner> owners =
@@ -197,7 +211,10 @@ final class PublicationViewBuilder {
                     other.equals(step)
                         || (other.met().isPresent() && !(other.step() instanceof Step.Obligation)))
             .map(other -> other.step().owner())
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    if (review.type().isMatter()) {
+      owners.addAll(review.type().referral().by());
+    }
     return authority
         .appointments()
         .on(authority.day())

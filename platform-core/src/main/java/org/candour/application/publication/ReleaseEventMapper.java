@@ -5,14 +5,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Organisation;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.rule.Reason;
@@ -72,6 +76,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
         command.step(),
         command.answer(),
         command.files(),
+        command.themes(),
         texts(
             Map.of(
                 PublicationEvent.TITLE, TextInput.singleLine(command.title()),
@@ -107,7 +112,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
 
   private List<JournalEvent> publish(PublicationCommand.PublishRelease command) {
     requireSearched();
-    if (command.hosted() && !view.publicPage()) {
+    if (command.hosted() && !view.publicPage() && !release.rules().toEveryAgency()) {
       refuse(
           List.of(
               Reason.input("hosted", "Your partnership’s public page is turned off.")
@@ -122,19 +127,32 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
             release.status().id().orElseGet(() -> Ids.next(context.now())),
             command.hosted(),
             texts(Map.of(PublicationEvent.ADDRESS, command.address())));
+    List<JournalEvent> events = new ArrayList<>(List.of(published));
+    if (release.rules().toEveryAgency()) {
+      events.add(new LearningEvent.BulletinSent(command.review(), command.step(), everyAgency()));
+    }
     if (release.step().state() == StepStatus.State.MET) {
-      return List.of(published);
+      return events;
     }
     Map<String, Value> answers = new HashMap<>(command.answers());
     answers.putAll(release.recordedAnswers(view.caseView().assessment().facts()));
-    return List.of(
-        published,
+    events.add(
         new ProgressEvent.StepDone(
             command.review(),
             command.step(),
             Optional.empty(),
             release.status().draft().flatMap(draft -> draft.event().answer()),
             answers));
+    return events;
+  }
+
+  private List<String> everyAgency() {
+    return Stream.concat(
+            context.caller().framework().policyAgencies().stream().map(Agency::id),
+            context.data().directory().all().stream()
+                .filter(organisation -> !organisation.archived())
+                .map(Organisation::id))
+        .toList();
   }
 
   private ReleaseSearch search() {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.audittrail.PeopleHistory;
 import org.candour.application.cases.CaseView;
@@ -21,6 +22,7 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.search.MeetingContent;
 import org.candour.application.store.CaseMeetingRow;
 import org.candour.application.store.MeetingRow;
+import org.candour.application.store.learning.SurveyRepository;
 import org.candour.application.store.notes.NoteRepository;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.criteria.CaseSubject;
@@ -34,11 +36,15 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
+import org.candour.engine.learning.Course;
+import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.people.PersonRecords;
 import org.candour.engine.text.CaseEntryFormatter;
@@ -91,6 +97,7 @@ record RecordLoader(RequestContext request) {
                 + ", because that meeting also discussed other cases.");
       }
     }
+    sections.addAll(surveyComments(view, omissions));
     sections.addAll(ownNotes(view.id()));
     return new HeldRecord(
         new RecordId(RecordId.Kind.CASE, view.reference()),
@@ -100,6 +107,51 @@ record RecordLoader(RequestContext request) {
         files,
         names,
         omissions);
+  }
+
+  /** The comments in a course's surveys. They are unattributed, but may name a person. */
+  private List<RecordSection> surveyComments(CaseView view, List<String> omissions) {
+    List<RecordSection> sections = new ArrayList<>();
+    SurveyRepository surveys = request.tx().repository(SurveyRepository.class);
+    for (ReviewStatus review : view.assessment().reviews()) {
+      for (SurveyAudience audience :
+          review.type().steps().stream().flatMap(step -> step.items().survey().stream()).toList()) {
+        SurveyRepository.Survey survey =
+            new SurveyRepository.Survey(view.id(), review.review(), audience);
+        int replies = surveys.replied(request.partnership(), survey).size();
+        Map<String, String> questions =
+            new LearningJournal(view.history())
+                    .course(review.review())
+                    .questions(audience, view.frameworks(), LondonTime.dayOf(request.now()))
+                    .stream()
+                    .filter(question -> question.options().isEmpty())
+                    .collect(Collectors.toMap(Field::id, Field::label));
+        if (replies >= Course.MIN_REPLIES) {
+          surveys.answers(request.partnership(), survey).stream()
+              .filter(answer -> questions.containsKey(answer.question()))
+              .forEach(
+                  answer ->
+                      sections.add(
+                          new RecordSection(
+                              "Comment in the survey of " + audience.code(),
+                              true,
+                              "",
+                              List.of(),
+                              List.of(
+                                  new Passage.Answer(
+                                      questions.getOrDefault(answer.question(), ""),
+                                      answer.answer())))));
+        } else if (replies > 0) {
+          omissions.add(
+              "The survey of "
+                  + audience.code()
+                  + " in "
+                  + view.reference()
+                  + " is not included, because it has too few replies to hide who gave them.");
+        }
+      }
+    }
+    return sections;
   }
 
   /** The meetings that had the case on their agenda, oldest first. */

@@ -36,16 +36,18 @@ public sealed interface PublicationEvent extends JournalEvent {
       String step,
       Optional<String> answer,
       List<Long> files,
+      List<String> themes,
       Map<String, Value> answers)
       implements PublicationEvent {
     public ReleasePrepared {
       files = List.copyOf(files);
+      themes = List.copyOf(themes);
       answers = Map.copyOf(answers);
     }
 
     @Override
     public JournalEvent withAnswers(Map<String, Value> other) {
-      return new ReleasePrepared(review, step, answer, files, other);
+      return new ReleasePrepared(review, step, answer, files, themes, other);
     }
   }
 
@@ -110,6 +112,11 @@ public sealed interface PublicationEvent extends JournalEvent {
       implements PublicationEvent {
     public ReleasePublished {
       answers = Map.copyOf(answers);
+    }
+
+    /** Whether it went to the public. One that is on no website went to the agencies. */
+    public boolean reachesPublic() {
+      return hosted || answers.containsKey(ADDRESS);
     }
 
     @Override

@@ -8,6 +8,8 @@ import org.candour.domain.time.Limit;
 /**
  * What a duty publishes, and on what terms. Publishing a release completes the duty.
  *
+ * @param toEveryAgency whether it goes to the agencies, which confirm that they have shared it,
+ *     instead of the public
  * @param document the question that holds the document, whose signed-off version is released
  * @param withheldIf the outcomes and coded answers of the review under which the document itself is
  *     not published
@@ -16,6 +18,7 @@ import org.candour.domain.time.Limit;
  */
 public record PublicationRules(
     ReleaseKind kind,
+    boolean toEveryAgency,
     Optional<String> document,
     List<String> withheldIf,
     boolean namesReviewer,

@@ -146,6 +146,17 @@ record PublicationValidator(
         .orElse(duty.answers().isEmpty())) {
       result.addViolation(Reason.input("answer", "Select what is being published."));
     }
+    result.addViolation(
+        caseFile
+            .frameworks()
+            .themes(context.authority().day())
+            .validate(
+                draft.themes(),
+                target
+                    .status()
+                    .latest()
+                    .map(edition -> edition.content().themes())
+                    .orElse(List.of())));
     requireLine(draft, PublicationEvent.TITLE, "Public title", true);
     requireText(draft, PublicationEvent.SUMMARY, "Enter a summary.");
     requireLine(draft, PublicationEvent.REVIEWER, "Reviewer’s name", false);
@@ -238,7 +249,13 @@ record PublicationValidator(
           Reason.integrity("draft", "A second person must confirm this publication first."));
     }
     String address = ReleaseDraft.text(event, PublicationEvent.ADDRESS);
-    if ((!event.hosted() || !address.isEmpty()) && !WebAddress.isValid(address)) {
+    if (target.rules().toEveryAgency()) {
+      if (event.hosted() || !address.isEmpty()) {
+        result.addViolation(
+            Reason.input(
+                "hosted", "This goes only to the agencies, so it cannot be put on a website."));
+      }
+    } else if ((!event.hosted() || !address.isEmpty()) && !WebAddress.isValid(address)) {
       result.addViolation(
           Reason.input(PublicationEvent.ADDRESS, "Enter a web address that starts with https://"));
     }
@@ -359,7 +376,10 @@ record PublicationValidator(
   /** A case is not erased until the business unit has decided what happens to each release. */
   private void validateCaseErasure() {
     if (ReleaseStatus.all(caseFile.journal()).stream()
-        .anyMatch(status -> status.live().isPresent() && !status.kept())) {
+        .anyMatch(
+            status ->
+                status.live().filter(ReleaseStatus.Edition::isPublic).isPresent()
+                    && !status.kept())) {
       result.addViolation(
           Reason.integrity("releases", "This case has a publication that is still public.")
               .withRemedy(

@@ -1,5 +1,6 @@
 package org.candour.engine.publication;
 
+import java.util.List;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -18,6 +19,10 @@ public record ReleaseDraft(JournalEntry entry) {
 
   public PersonId author() {
     return entry.metadata().by().person();
+  }
+
+  public List<String> themes() {
+    return event().themes();
   }
 
   public String title() {

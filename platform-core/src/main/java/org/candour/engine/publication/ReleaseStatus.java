@@ -55,6 +55,11 @@ public record ReleaseStatus(
       return entry.metadata().happened().day();
     }
 
+    /** Whether it went to the public, rather than to the agencies. */
+    public boolean isPublic() {
+      return event().reachesPublic();
+    }
+
     /** Returns its address on another website, or an empty string. */
     public String address() {
       return ReleaseDraft.text(event(), PublicationEvent.ADDRESS);

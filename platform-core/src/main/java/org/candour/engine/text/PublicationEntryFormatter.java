@@ -13,7 +13,11 @@ record PublicationEntryFormatter(CaseNames names) {
     }
     if (event instanceof PublicationEvent.ReleasePublished published) {
       return EntryText.of(
-          published.hosted() ? "Published on the public page" : "Published on another website");
+          !published.reachesPublic()
+              ? "Released to the agencies"
+              : published.hosted()
+                  ? "Published on the public page"
+                  : "Published on another website");
     }
     if (event instanceof PublicationEvent.ReleaseWithdrawn withdrawn) {
       return EntryText.of("Publication withdrawn" + (withdrawn.urgent() ? " urgently" : ""));

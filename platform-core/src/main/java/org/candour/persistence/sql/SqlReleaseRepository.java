@@ -15,7 +15,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
 /** The JDBC repository for releases. */
 public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
   private static final String COLUMNS =
-      "id, subject, kind, title, reviewer, edition_note, address, edition, published_on, updated_at, withdrawn";
+      "id, subject, kind, title, reviewer, edition_note, address, edition, published_on, updated_at, withdrawn, themes";
 
   @Override
   public void save(PartnershipId partnership, ReleaseRow release) {
@@ -35,7 +35,7 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
     sql.update(
         "insert into public_release (partnership, summary, "
             + COLUMNS
-            + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            + ") values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
         tenant,
         release.summary(),
         release.id(),
@@ -48,7 +48,8 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
         release.edition(),
         release.date(),
         SqlTimestamps.forStorage(release.updated()),
-        release.withdrawn());
+        release.withdrawn(),
+        String.join(",", release.themes()));
     int number = 0;
     for (ReleaseRow.PublicFile file : release.files()) {
       sql.update(
@@ -116,7 +117,8 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
         row.getObject("published_on", LocalDate.class),
         row.getTimestamp("updated_at").toInstant(),
         row.getBoolean("withdrawn"),
-        files);
+        files,
+        SqlLearningRepository.themes(row));
   }
 
   @Override

@@ -300,7 +300,12 @@ class JournalFormatTest {
             "review-1", "report", 2, Optional.of("police"), false, ANSWERS),
         new CommentEvent.CommentAnswered("review-1", "report", 7, true, ANSWERS),
         new PublicationEvent.ReleasePrepared(
-            "review-1", "publish", Optional.of("in-full"), List.of(5L), ANSWERS),
+            "review-1",
+            "publish",
+            Optional.of("in-full"),
+            List.of(5L),
+            List.of("neglect"),
+            ANSWERS),
         new PublicationEvent.ReleaseSubmitted("review-1", "publish", 7, MO, 2, 1, ANSWERS),
         new PublicationEvent.ReleaseConfirmed("review-1", "publish", 7),
         new PublicationEvent.ReleaseReturned("review-1", "publish", 7, ANSWERS),

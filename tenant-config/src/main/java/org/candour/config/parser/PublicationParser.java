@@ -12,11 +12,18 @@ record PublicationParser(FrameworkParseContext context, Rule ofStep) {
 
   private static final String WITHHELD = "without the document if";
 
+  private static final KeywordSet<Boolean> TO_EVERY_AGENCY =
+      new KeywordSet<>(false).and("public", false).and("every agency", true);
+
   PublicationRules rules(YamlSection section) {
     Optional<String> document = section.optionalText("document").map(YamlNode.Text::text);
     return new PublicationRules(
         KeywordSet.RELEASE_KINDS.of(
             section.required("as").flatMap(section::text), context.frameworkErrors()),
+        section
+            .optionalText("to")
+            .map(to -> TO_EVERY_AGENCY.of(Optional.of(to), context.frameworkErrors()))
+            .orElse(false),
         document,
         section.texts(WITHHELD).stream().map(YamlNode.Text::text).toList(),
         section.flag("names the reviewer", false),

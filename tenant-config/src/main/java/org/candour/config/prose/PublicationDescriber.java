@@ -19,6 +19,14 @@ record PublicationDescriber(ReviewType type, Step step, ClauseCollector clauses)
         "This is completed by publishing, once a second person has confirmed the release. It is listed as "
             + FrameworkDisplayNames.quoted(rules.kind().label())
             + ".");
+    if (rules.toEveryAgency()) {
+      clauses
+          .forKey("to")
+          .addStatement(
+              step.rule(),
+              TOPIC,
+              "It goes to every agency, not to the public. Each agency confirms which staff it briefed, and when.");
+    }
     rules
         .document()
         .ifPresent(

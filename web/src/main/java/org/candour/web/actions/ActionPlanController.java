@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.time.LondonTime;
@@ -31,6 +32,7 @@ import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
+import org.candour.web.learning.EarlierPanel;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a case's recommendations with their actions, and lets the business unit add more. */
@@ -59,6 +61,13 @@ public class ActionPlanController {
         ActionPlanPage.of(
             view,
             casework.actions().ofCase(view.caller().who(), reference),
+            view.assessment().plan().recommendations().isEmpty()
+                ? Map.of()
+                : casework
+                    .learning()
+                    .view(view.caller().who(), reference)
+                    .map(EarlierPanel::ofRecommendations)
+                    .orElse(Map.of()),
             LondonTime.dayOf(casework.now())));
   }
 

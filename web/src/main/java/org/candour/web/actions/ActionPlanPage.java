@@ -3,13 +3,16 @@ package org.candour.web.actions;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.actions.ActionView;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Badge;
+import org.candour.web.learning.EarlierPanel;
 
 /**
  * View model of a case's action plan: each recommendation with its actions, then the actions that
@@ -36,9 +39,14 @@ public record ActionPlanPage(
       String add,
       List<Badge> status,
       String reason,
-      String respond) {}
+      String respond,
+      List<EarlierPanel.OfRecommendation> learning) {}
 
-  static ActionPlanPage of(CaseView view, List<ActionView> actions, LocalDate today) {
+  static ActionPlanPage of(
+      CaseView view,
+      List<ActionView> actions,
+      Map<String, EarlierPanel.OfRecommendation> learning,
+      LocalDate today) {
     String base = CaseHeader.url(view.caller(), view.reference()) + "/actions";
     String add =
         view.caller().inBusinessUnit()
@@ -59,11 +67,12 @@ public record ActionPlanPage(
               add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
               List.of(status(view.assessment().plan(), recommendation)),
               reason(recommendation),
-              add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id)));
+              add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id),
+              Stream.ofNullable(learning.get(id)).toList()));
     }
     List<ActionLine> others = lines(actions, Optional.empty(), today);
     if (!others.isEmpty()) {
-      parts.add(new Part("", "", others, "", List.of(), "", ""));
+      parts.add(new Part("", "", others, "", List.of(), "", "", List.of()));
     }
     return new ActionPlanPage(
         CaseHeader.of(view, "/actions"), parts, PlanNotificationDuties.of(view), add);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.cases.CaseView;
 import org.candour.application.commission.CommissionView;
+import org.candour.application.learning.CaseLearning;
 import org.candour.application.publication.PublicationView;
 import org.candour.application.request.PrimaryRole;
 import org.candour.domain.journal.FileEvent;
@@ -42,6 +43,7 @@ enum CaseTab {
 
   ACTIONS("Actions", "/actions", view -> true),
 
+  LEARNING("Learning", "/learning", CaseLearning::isAvailable),
   PUBLICATION("Publication", "/publication", PublicationView::isAvailable),
   NOTES("Notes", "/notes", view -> true),
 

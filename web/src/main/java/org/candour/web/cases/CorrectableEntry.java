@@ -11,6 +11,7 @@ import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.RetentionEvent;
@@ -62,6 +63,7 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
         && !(entry.what() instanceof FamilyEvent)
         && !(entry.what() instanceof ScrutinyAuditEvent)
         && !(entry.what() instanceof AuditEvent)
+        && !(entry.what() instanceof LearningEvent learning && !learning.canBeWithdrawn())
         && !(entry.what() instanceof ContactEvent.ContactDetailsRecorded)
         && !(entry.what() instanceof ContactEvent.FamilyContactNamed)
         && !corrected().withdrawn()

@@ -133,6 +133,13 @@ public enum FlashMessage {
   HISTORY_IMPORTED("The rows have been imported. They now count in learning, charts and reports."),
   HISTORY_REMOVED("The imported history has been removed."),
   LETTERHEAD_SAVED("Letterhead saved. It will appear on letters and reports from now on."),
+  FINDING_RECORDED("The finding has been recorded."),
+  AGENCIES_NOTIFIED("Saved. The agencies that have a contact will be emailed."),
+  AGENCIES_REMINDED(
+      "Reminders are queued for the agencies that have a contact. Each gets at most one a day."),
+  AGENCIES_NOT_EMAILED("Saved, but email is not set up. Contact the agencies yourself."),
+  PARTICIPANTS_ADDED("The participants have been added. A repeated address counts once."),
+  SURVEY_SENT("Everyone who has not replied will be emailed a link."),
   RELATIVE_ADDED("The person has been added to the family."),
   FAMILY_CHANGED("The details have been changed."),
   RELATIVE_REMOVED("The person has been removed from the family."),

@@ -29,6 +29,7 @@ record Menu(String base, MenuSection current) {
     Link meetings = link("Meetings", MenuSection.MEETINGS);
     Link actions = link("Actions", MenuSection.ACTIONS);
     Link business = link("Business", MenuSection.BUSINESS);
+    Link learning = link("Learning", MenuSection.LEARNING);
     Link policy = link("Policy", MenuSection.POLICY);
     return switch (caller.role()) {
       case BUSINESS_UNIT ->
@@ -39,6 +40,7 @@ record Menu(String base, MenuSection current) {
               meetings,
               business,
               actions,
+              learning,
               link("People", MenuSection.PEOPLE),
               policy);
       case SCRUTINEER ->
@@ -50,6 +52,7 @@ record Menu(String base, MenuSection current) {
               meetings,
               business,
               actions,
+              learning,
               policy);
       case CHAIR ->
           List.of(
@@ -59,10 +62,11 @@ record Menu(String base, MenuSection current) {
               cases,
               meetings,
               business,
-              actions);
-      case MEMBER -> List.of(home, meetings, cases, business, actions);
+              actions,
+              learning);
+      case MEMBER -> List.of(home, meetings, cases, business, actions, learning);
       case REVIEWER -> List.of(link("Your reviews", MenuSection.WORK), meetings);
-      case AGENCY_CONTACT -> List.of(link("Requests", MenuSection.WORK), actions);
+      case AGENCY_CONTACT -> List.of(link("Requests", MenuSection.WORK), actions, learning);
     };
   }
 

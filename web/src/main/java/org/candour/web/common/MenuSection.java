@@ -8,6 +8,7 @@ public enum MenuSection {
   CASES("/cases"),
   ACTIONS("/actions"),
   BUSINESS("/business"),
+  LEARNING("/learning"),
   MEETINGS("/meetings"),
   REFER("/refer"),
   PEOPLE("/people"),

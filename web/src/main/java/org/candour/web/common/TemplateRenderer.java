@@ -88,6 +88,7 @@ public class TemplateRenderer {
             ROOT + "policy/drafts/parts.vm",
             ROOT + "policy/drafts/review.vm",
             ROOT + "packs/blocks.vm",
+            ROOT + "learning/parts.vm",
             ROOT + "publication/parts.vm",
             ROOT + "casemigration/trial.vm"));
     set.setProperty("parser.space_gobbling", "structured");

@@ -13,15 +13,19 @@ import org.candour.http.PublicUrl;
  * @param until the expiry date, formatted
  */
 public record InvitationLinkPage(String name, String address, String until) {
-  /** Builds the absolute URL from the configured public URL, or else from the request's origin. */
   public static InvitationLinkPage of(IssuedInvitationLink link, HttpServletRequest request) {
-    String asked = request.getRequestURL().toString();
-    String here =
-        PublicUrl.fromConfig()
-            .resolve(link.path())
-            .map(Object::toString)
-            .orElseGet(() -> asked.replaceFirst("(://[^/]*)/.*", "$1") + link.path());
     return new InvitationLinkPage(
-        link.name(), here, LondonTime.format(LondonTime.dayOf(link.until())));
+        link.name(),
+        absoluteUrl(link.path(), request),
+        LondonTime.format(LondonTime.dayOf(link.until())));
+  }
+
+  /** Builds an absolute URL from the configured public URL, or else from the request's origin. */
+  public static String absoluteUrl(String path, HttpServletRequest request) {
+    return PublicUrl.fromConfig()
+        .resolve(path)
+        .map(Object::toString)
+        .orElseGet(
+            () -> request.getRequestURL().toString().replaceFirst("(://[^/]*)/.*", "$1") + path);
   }
 }

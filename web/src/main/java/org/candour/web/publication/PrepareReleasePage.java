@@ -8,16 +8,20 @@ import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.PublicationCommand;
+import org.candour.application.publication.PublicationView;
 import org.candour.application.publication.ReleaseView;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.publication.ReleaseDraft;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.form.CheckboxGroup;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -39,6 +43,8 @@ public record PrepareReleasePage(
     String attachHref,
     List<CorrectionGuide> guide,
     List<Question> questions,
+    CheckboxGroup themes,
+    boolean forAgencies,
     String key,
     ErrorSummary errors) {
 
@@ -83,9 +89,19 @@ public record PrepareReleasePage(
           fields.putSingle(PublicationEvent.TITLE, draft.title());
           fields.putSingle(PublicationEvent.SUMMARY, draft.summary());
           fields.putSingle(PublicationEvent.REVIEWER, draft.reviewer());
+          fields.addAll("themes", draft.themes());
           draft.event().answer().ifPresent(answer -> fields.putSingle("answer", answer));
         });
     if (source.isEmpty()) {
+      fields.addAll(
+          "themes",
+          new LearningJournal(view.history())
+              .findings().stream()
+                  .filter(finding -> finding.review().equals(release.review().review()))
+                  .flatMap(finding -> finding.filed().themes().stream())
+                  .distinct()
+                  .limit(Themes.MOST)
+                  .toList());
       fields.putSingle(
           PublicationEvent.REVIEWER,
           String.join(
@@ -129,11 +145,13 @@ public record PrepareReleasePage(
         form.text(PublicationEvent.TITLE),
         form.text(PublicationEvent.SUMMARY),
         form.text(PublicationEvent.REVIEWER),
-        form.text(PublicationEvent.EDITION_NOTE));
+        form.text(PublicationEvent.EDITION_NOTE),
+        form.all("themes"));
   }
 
   static PrepareReleasePage of(
-      CaseView view, ReleaseView release, FormData form, List<FieldError> errors) {
+      PublicationView publication, ReleaseView release, FormData form, List<FieldError> errors) {
+    CaseView view = publication.caseView();
     boolean corrects = !release.status().editions().isEmpty();
     List<Question> questions = new ArrayList<>();
     for (Field field :
@@ -164,6 +182,13 @@ public record PrepareReleasePage(
             : "",
         CorrectionGuide.of(view, release),
         questions,
+        CheckboxGroup.ofThemes(
+            publication.themes(),
+            release.status().latest().map(edition -> edition.content().themes()).orElse(List.of()),
+            "Optional. Readers will see them, so leave out any that could identify a person.",
+            form,
+            errors),
+        release.rules().toEveryAgency(),
         UUID.randomUUID().toString(),
         ErrorSummary.of(errors));
   }

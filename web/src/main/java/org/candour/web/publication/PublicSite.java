@@ -28,7 +28,7 @@ public record PublicSite(
     return id().flatMap(service::site);
   }
 
-  Html list(String kind, String year) {
+  Html list(String kind, String year, String theme) {
     return site()
         .map(
             site ->
@@ -36,7 +36,7 @@ public record PublicSite(
                     200,
                     "public-list.vm",
                     frame("Publications", site),
-                    PublicListPage.of(site, kind, year)))
+                    PublicListPage.of(site, kind, year, theme)))
         .orElseGet(this::notFound);
   }
 
@@ -48,7 +48,7 @@ public record PublicSite(
                 200,
                 "public-release.vm",
                 frame(release.title(), site),
-                ReleaseArticle.of(site.partnership(), release)));
+                ReleaseArticle.of(site.partnership(), release, site.themes())));
   }
 
   Reply file(String id, String number) {

@@ -31,8 +31,9 @@ public class PublicSiteResource {
   @GET
   public Response list(
       @QueryParam("kind") @DefaultValue("") String kind,
-      @QueryParam("year") @DefaultValue("") String year) {
-    return respond(pages().list(kind, year));
+      @QueryParam("year") @DefaultValue("") String year,
+      @QueryParam("theme") @DefaultValue("") String theme) {
+    return respond(pages().list(kind, year, theme));
   }
 
   @GET

@@ -8,6 +8,7 @@ import org.candour.application.files.FileSize;
 import org.candour.application.publication.PublicationView;
 import org.candour.application.publication.ReleaseView;
 import org.candour.application.store.publication.ReleaseRow;
+import org.candour.domain.learning.Themes;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
@@ -30,9 +31,10 @@ public record ReleaseArticle(
     String editionNote,
     List<String> paragraphs,
     List<Link> files,
-    String address) {
+    String address,
+    String themes) {
 
-  static ReleaseArticle of(PartnershipId partnership, ReleaseRow release) {
+  static ReleaseArticle of(PartnershipId partnership, ReleaseRow release, Themes themes) {
     String url = PublicationUrls.publicRelease(partnership, release.id());
     return new ReleaseArticle(
         release.kind().label(),
@@ -51,7 +53,8 @@ public record ReleaseArticle(
                       url + "/files/" + (index + 1));
                 })
             .toList(),
-        release.address());
+        release.address(),
+        String.join("; ", themes.names(release.themes())));
   }
 
   static ReleaseArticle preview(PublicationView view, ReleaseView release, ReleaseDraft draft) {
@@ -71,7 +74,8 @@ public record ReleaseArticle(
                         label(file.label(), file.extension(), file.file().file().length()),
                         PublicationUrls.file(view.caseView(), file.file())))
             .toList(),
-        "");
+        "",
+        String.join("; ", view.themes().names(draft.themes())));
   }
 
   /** Returns a copy whose files are not links, for when the public page is off. */
@@ -85,7 +89,8 @@ public record ReleaseArticle(
         editionNote,
         paragraphs,
         files.stream().map(file -> Link.to(file.text(), "")).toList(),
-        address);
+        address,
+        themes);
   }
 
   public boolean isMeeting() {

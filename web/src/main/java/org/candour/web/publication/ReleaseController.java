@@ -37,6 +37,7 @@ import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
+import org.candour.web.mail.EmailAvailability;
 
 /** Handles preparing, confirming, publishing and withdrawing what one step publishes. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}")
@@ -53,6 +54,7 @@ public class ReleaseController {
           "looked",
           "hosted",
           "urgent",
+          "themes",
           "why",
           REASON,
           PublicationEvent.TITLE,
@@ -62,6 +64,7 @@ public class ReleaseController {
 
   @Inject PublicationService publications;
   @Inject PageResponses pages;
+  @Inject EmailAvailability email;
 
   @PathParam("partnership")
   String partnership = "";
@@ -147,7 +150,11 @@ public class ReleaseController {
         new PublicationCommand.PublishRelease(
             review, step, draft, hosted, form.text("address"), answers.values()),
         form,
-        hosted ? FlashMessage.RELEASE_PUBLISHED : FlashMessage.RELEASE_RECORDED,
+        release(view).rules().toEveryAgency()
+            ? email.isEnabled(view.caseView().caller())
+                ? FlashMessage.AGENCIES_NOTIFIED
+                : FlashMessage.AGENCIES_NOT_EMAILED
+            : hosted ? FlashMessage.RELEASE_PUBLISHED : FlashMessage.RELEASE_RECORDED,
         security);
   }
 
@@ -179,7 +186,9 @@ public class ReleaseController {
         new PublicationCommand.WithdrawRelease(
             review, step, form.is("urgent", "yes"), form.text(REASON)),
         form,
-        elsewhere ? FlashMessage.RELEASE_WITHDRAWN_HERE : FlashMessage.RELEASE_WITHDRAWN,
+        release(view).rules().toEveryAgency()
+            ? FlashMessage.RECORDED
+            : elsewhere ? FlashMessage.RELEASE_WITHDRAWN_HERE : FlashMessage.RELEASE_WITHDRAWN,
         (status, errors) -> withdrawForm(status, view, form, errors),
         security);
   }
@@ -232,7 +241,7 @@ public class ReleaseController {
 
   private Response prepareForm(
       int status, PublicationView view, FormData form, List<FieldError> errors) {
-    PrepareReleasePage page = PrepareReleasePage.of(view.caseView(), release(view), form, errors);
+    PrepareReleasePage page = PrepareReleasePage.of(view, release(view), form, errors);
     return pages.show(
         status,
         "publication/prepare.vm",

@@ -27,6 +27,7 @@ import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
+import org.candour.web.learning.LearningUrls;
 import org.candour.web.meetings.MeetingTaskLinks;
 
 /**
@@ -55,7 +56,8 @@ public record ReleasePanel(
     String matchReason,
     List<Published> published,
     List<String> editions,
-    Form form) {
+    Form form,
+    boolean forAgencies) {
 
   /** One line of the checklist. */
   public record ChecklistLine(
@@ -100,7 +102,7 @@ public record ReleasePanel(
     String next = next(view, release);
     boolean unpublished = status.editions().isEmpty() && !release.isRuledOut();
     return new ReleasePanel(
-        view.releases().size() > 1
+        view.releases().stream().anyMatch(other -> !other.review().equals(release.review()))
             ? release.step().step().taskName() + ": " + release.review().type().name()
             : release.step().step().taskName(),
         tag.text(),
@@ -141,7 +143,8 @@ public record ReleasePanel(
             .stream()
             .toList(),
         editions(caseView, status),
-        form(view, release, form, errors));
+        form(view, release, form, errors),
+        release.rules().toEveryAgency());
   }
 
   private record Tag(String text, String colour) {}
@@ -151,7 +154,7 @@ public record ReleasePanel(
     if (status.draft().isEmpty() || release.isRuledOut()) {
       if (status.latest().isPresent()) {
         return status.live().isPresent()
-            ? new Tag("Published", "green")
+            ? new Tag(release.rules().toEveryAgency() ? "Sent" : "Published", "green")
             : new Tag("Withdrawn", "red");
       }
       if (release.step().state() == StepStatus.State.MET) {
@@ -298,7 +301,16 @@ public record ReleasePanel(
 
   private static Published published(PublicationView view, ReleaseView release, ReleaseRow row) {
     Caller caller = view.caseView().caller();
-    ReleaseArticle article = ReleaseArticle.of(caller.who().partnership(), row);
+    ReleaseArticle article = ReleaseArticle.of(caller.who().partnership(), row, view.themes());
+    if (release.status().live().filter(ReleaseStatus.Edition::isPublic).isEmpty()) {
+      return new Published(
+          article.withoutLinks(),
+          LearningUrls.shared(caller, row.id()),
+          "",
+          release.canManage(),
+          false,
+          false);
+    }
     return new Published(
         view.publicPage() ? article : article.withoutLinks(),
         view.publicPage()

@@ -18,6 +18,7 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
 import org.candour.web.documents.DocumentUrls;
+import org.candour.web.learning.SharedLearningLine;
 import org.candour.web.policy.ApprovalResponseFormatter;
 import org.candour.web.policy.tasks.OpenQuestions;
 
@@ -33,6 +34,9 @@ public class AttentionLinks {
             approvals(caller, pending),
             accessRequests(caller, pending),
             accounts(caller),
+            casework.sharing().awaiting(caller.who()).stream()
+                .map(SharedLearningLine::task)
+                .toList(),
             returnedDrafts(caller),
             versionsWithWithdrawnChanges(caller),
             setupTasks(caller),

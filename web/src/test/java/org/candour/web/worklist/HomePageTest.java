@@ -180,13 +180,29 @@ class HomePageTest {
 
     assertThat(menu.apply(PrimaryRole.BUSINESS_UNIT))
         .containsExactly(
-            "Home", "Overview", "Cases", "Meetings", "Business", "Actions", "People", "Policy");
+            "Home",
+            "Overview",
+            "Cases",
+            "Meetings",
+            "Business",
+            "Actions",
+            "Learning",
+            "People",
+            "Policy");
     assertThat(menu.apply(PrimaryRole.CHAIR))
         .containsExactly(
-            "Home", "Overview", "Approvals", "Cases", "Meetings", "Business", "Actions");
+            "Home",
+            "Overview",
+            "Approvals",
+            "Cases",
+            "Meetings",
+            "Business",
+            "Actions",
+            "Learning");
     assertThat(menu.apply(PrimaryRole.MEMBER))
-        .containsExactly("Home", "Meetings", "Cases", "Business", "Actions");
-    assertThat(menu.apply(PrimaryRole.AGENCY_CONTACT)).containsExactly("Requests", "Actions");
+        .containsExactly("Home", "Meetings", "Cases", "Business", "Actions", "Learning");
+    assertThat(menu.apply(PrimaryRole.AGENCY_CONTACT))
+        .containsExactly("Requests", "Actions", "Learning");
     assertThat(menu.apply(PrimaryRole.SCRUTINEER)).contains("Scrutiny", "Compare");
   }
 

@@ -28,13 +28,47 @@ public record ReleaseRow(
     LocalDate date,
     Instant updated,
     boolean withdrawn,
-    List<PublicFile> files) {
+    List<PublicFile> files,
+    List<String> themes) {
 
   /** Starts a line of a meeting's summary that is a heading. */
   public static final String HEADING = "# ";
 
   public ReleaseRow {
     files = List.copyOf(files);
+    themes = List.copyOf(themes);
+  }
+
+  /** Creates a release that has no themes. */
+  public ReleaseRow(
+      String id,
+      String subject,
+      ReleaseKind kind,
+      String title,
+      String summary,
+      String reviewer,
+      String editionNote,
+      String address,
+      int edition,
+      LocalDate date,
+      Instant updated,
+      boolean withdrawn,
+      List<PublicFile> files) {
+    this(
+        id,
+        subject,
+        kind,
+        title,
+        summary,
+        reviewer,
+        editionNote,
+        address,
+        edition,
+        date,
+        updated,
+        withdrawn,
+        files,
+        List.of());
   }
 
   /**

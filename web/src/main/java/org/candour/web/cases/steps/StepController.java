@@ -22,6 +22,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.ProgressCommand;
 import org.candour.application.commission.CommissionView;
+import org.candour.application.learning.CaseLearning;
 import org.candour.application.publication.PublicationView;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
@@ -152,11 +153,17 @@ public class StepController {
         .review(review)
         .flatMap(status -> status.step(step))
         .map(status -> status.step().items())
-        .filter(items -> items.concernsContacts() || items.concernsEachAction())
+        .filter(
+            items ->
+                items.concernsContacts()
+                    || items.concernsEachAction()
+                    || (items.concernsLearning() && CaseLearning.isAvailable(view)))
         .map(
             items ->
                 CaseHeader.url(view.caller(), reference)
-                    + (items.concernsContacts() ? "/contacts" : "/actions"));
+                    + (items.concernsContacts()
+                        ? "/contacts"
+                        : items.concernsLearning() ? "/learning" : "/actions"));
   }
 
   private boolean isPublishedByRelease(CaseView view) {

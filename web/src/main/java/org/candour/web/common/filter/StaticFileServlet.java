@@ -45,6 +45,7 @@ public class StaticFileServlet extends HttpServlet {
           "returns",
           "imports",
           "history",
+          "learning",
           "documents",
           "family",
           "report",

@@ -1,0 +1,105 @@
+package org.candour.deploy.crawl;
+
+import static org.candour.deploy.crawl.Role.DECIDER;
+import static org.candour.deploy.crawl.Role.UNIT;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+/** Stores a finding, a learning event, a bulletin and the participants of a course. */
+record CanaryLearning(CanaryCase subject) {
+  private static final String BULLETIN_STEP = "learning-bulletin";
+
+  /** Only the respondent's agency is invited to the event. */
+  void findingAndEvent() {
+    onCase(
+        subject.caseUrl(),
+        "'record-finding', 'text': '$FINDING', 'themes': ['neglect'], 'namesChecked': true");
+    for (String agency : subject.ids("agency of " + Role.RESPONDENT).stream().limit(1).toList()) {
+      String id =
+          onCase(
+                  subject.caseUrl(),
+                  "'arrange-learning-event', 'title': '$LEARNING_EVENT', 'venue': '$LEARNING_EVENT', 'startsAt': '%s', 'agencies': ['%s'], 'namesChecked': true",
+                  CanaryCase.day(0),
+                  agency)
+              .at("/reviews/0/shared/0/id")
+              .asText();
+      subject.remember("learningItem", id);
+      String event = subject.api() + "/learning/shared/" + id;
+      subject.post(
+          UNIT,
+          event,
+          "{'do': 'name-attendee', 'agency': '%s', 'name': '$ATTENDEE', 'role': 'manager'}",
+          agency);
+      onCase(
+          subject.caseUrl(),
+          "'record-event-attendance', 'event': '%s', 'attended': ['%s']",
+          id,
+          agency);
+      subject.post(
+          UNIT,
+          event,
+          "{'do': 'confirm-shared', 'agency': '%s', 'on': '%s', 'briefed': '$BRIEFING'}",
+          agency,
+          CanaryCase.day(0));
+    }
+  }
+
+  void course() {
+    String reference =
+        subject
+            .post(
+                UNIT,
+                subject.api() + "/matters/multi-agency-course",
+                "{'answers': {'title': 'A course', 'course-held-on': '%s'}}",
+                CanaryCase.day(-1))
+            .path("reference")
+            .asText();
+    subject.remember("matter", reference);
+    onCase(
+        subject.api() + "/cases/" + reference,
+        "'add-participants', 'list': '$PARTICIPANT, participant@example.org'");
+  }
+
+  /** The decider sits on the group that sends it. It must not reach the public page. */
+  void bulletin() {
+    subject.attach(
+        UNIT, subject.caseUrl(), "review=review-1&step=" + BULLETIN_STEP, Canary.BULLETIN_FILE);
+    JsonNode file =
+        subject
+            .get(UNIT, subject.caseUrl() + "/publication")
+            .at("/releases/1/files")
+            .valueStream()
+            .reduce((first, last) -> last)
+            .orElseThrow()
+            .path("place");
+    JsonNode draft =
+        release(
+                UNIT,
+                "'prepare-release', 'title': '$BULLETIN', 'summary': '$BULLETIN', 'files': [{'place': %s}]",
+                file)
+            .at("/draft/number");
+    release(
+        UNIT,
+        "'submit-release', 'draft': %s, 'checker': '@DECIDER', 'reason': '$MATCH_REASON', 'lookedAtUnchecked': true",
+        draft);
+    release(DECIDER, "'confirm-release', 'draft': %s", draft);
+    subject.remember(
+        "learningItem",
+        release(DECIDER, "'publish-release', 'draft': %s", draft).at("/published/id").asText());
+  }
+
+  private JsonNode release(Role role, String command, Object... values) {
+    return subject
+        .post(
+            role,
+            subject.caseUrl() + "/publication/entries",
+            "{'review': 'review-1', 'step': '" + BULLETIN_STEP + "', 'do': " + command + "}",
+            values)
+        .at("/releases/1");
+  }
+
+  private JsonNode onCase(String caseUrl, String command, Object... values) {
+    return subject.post(
+        UNIT, caseUrl + "/learning", "{'review': 'review-1', 'do': " + command + "}", values);
+  }
+}

@@ -1,0 +1,694 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.deploy.demo.LearningFixture.REVIEW;
+import static org.candour.deploy.demo.LearningFixture.who;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.application.Casework;
+import org.candour.application.command.CaseCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.LearningCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PublicationCommand;
+import org.candour.application.command.SharingCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.learning.CaseLearning;
+import org.candour.application.learning.EarlierLearning;
+import org.candour.application.learning.LearningItem;
+import org.candour.application.learning.LearningLibrary;
+import org.candour.application.learning.SharedLearning;
+import org.candour.application.learning.SurveyResults;
+import org.candour.application.learning.SurveyService;
+import org.candour.application.mail.MailKind;
+import org.candour.application.mail.RenderedMail;
+import org.candour.application.mail.SurveyLinkIssuer;
+import org.candour.application.publication.ReleaseView;
+import org.candour.application.store.history.HistoryRepository;
+import org.candour.application.store.history.PastItem;
+import org.candour.application.store.history.PastReview;
+import org.candour.application.store.publication.ReleaseRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.learning.AttendeeRole;
+import org.candour.domain.learning.SurveyAudience;
+import org.candour.domain.tenancy.PersonId;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The tests share their partnerships, so each uses its own themes and words. */
+@Tag("database")
+@DisplayName("Findings, bulletins, learning events and courses")
+class LearningTest {
+  private static final TenantUser MANAGER = who("dudley", "angela-dunn");
+  private static final TenantUser TRAINER = who("dudley", "tessa-crane");
+  private static final TenantUser SCHOOL = who("dudley", "peter-lowe");
+  private static final TenantUser POLICE = who("dudley", "jo-stanton");
+  private static final TenantUser MK_MANAGER = who("mk-together", "grace-adeyemi");
+  private static final Map<String, String> REPLY =
+      Map.of("knowledge", "a-lot", "practice", "no", "example", "It helped.");
+
+  private static LearningFixture fixture;
+  private static Casework casework;
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = new LearningFixture();
+    casework = fixture.casework;
+    fixture.open(MANAGER, "peter-lowe", "jo-stanton");
+    fixture.open(MK_MANAGER);
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  private static Outcome<CaseLearning> execute(
+      TenantUser user, String reference, LearningCommand command) {
+    return casework.learning().execute(user, reference, command, CommandOptions.now());
+  }
+
+  private static Outcome<SharedLearning> answer(TenantUser user, SharingCommand command) {
+    return casework.sharing().execute(user, command, CommandOptions.now());
+  }
+
+  private static LearningCommand finding(String text, boolean shared, String... themes) {
+    return new LearningCommand.RecordFinding(
+        REVIEW, text, List.of(themes), false, false, shared, List.of(), false);
+  }
+
+  private static CaseLearning.OfReview learning(TenantUser user, String reference) {
+    return casework.learning().view(user, reference).orElseThrow().reviews().get(0);
+  }
+
+  private static List<LearningItem> search(TenantUser user, String theme, String text) {
+    return casework
+        .learning()
+        .library(user, new LearningLibrary.Filter(theme, Optional.empty(), text), 1)
+        .orElseThrow()
+        .page()
+        .rows()
+        .stream()
+        .map(EarlierLearning.Match::item)
+        .toList();
+  }
+
+  private static void onCase(String reference, CaseCommand command) {
+    done(
+        casework
+            .cases()
+            .execute(
+                MANAGER,
+                reference,
+                command,
+                CommandOptions.now()
+                    .withVersionTag(
+                        casework.cases().view(MANAGER, reference).orElseThrow().tag())));
+  }
+
+  @Test
+  void a_new_finding_shows_earlier_ones_with_what_was_done_and_whether_it_worked() {
+    fixture.demoCase(MK_MANAGER, "Edith Varley");
+    fixture.run(
+        MK_MANAGER,
+        """
+        - case of: Edith Varley
+        - { do: record-finding, review: review-1, text: Care had not restarted., themes: [self-neglect], addressedBy: [recommendation-1] }
+        """);
+    PastItem imported =
+        new PastItem(
+            "p1",
+            PastItem.Kind.FINDING,
+            "1",
+            "",
+            "Hoarding was seen as a choice.",
+            List.of("self-neglect"),
+            false,
+            PastItem.Progress.NONE,
+            "",
+            "row 2");
+    PastReview.Dates dates =
+        new PastReview.Dates(
+            LocalDate.of(2023, 1, 9),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    fixture
+        .installation
+        .store()
+        .inTransactionWithRetry(
+            tx -> {
+              tx.repository(HistoryRepository.class)
+                  .save(
+                      MK_MANAGER.partnership(),
+                      List.of(
+                          new PastReview(
+                              "r1",
+                              "SAR 7",
+                              "adult-rapid-review",
+                              "",
+                              "",
+                              dates,
+                              List.of(),
+                              "",
+                              "row 2",
+                              fixture.today(),
+                              List.of(imported))));
+              return true;
+            });
+    String third = fixture.demoCase(MK_MANAGER, "Theo Ashworth");
+
+    EarlierLearning earlier =
+        done(execute(
+                MK_MANAGER,
+                third,
+                finding(
+                    "Nobody rang after they left the hospital to live alone.",
+                    false,
+                    "self-neglect")))
+            .reviews()
+            .get(0)
+            .entries()
+            .get(0)
+            .earlier();
+
+    assertThat(earlier.suggestsRepeat()).isTrue();
+    assertThat(earlier.sameTheme())
+        .extracting(match -> match.item().text())
+        .containsExactly("Care had not restarted.", imported.text());
+    assertThat(earlier.sameTheme().get(0).item().actions())
+        .anyMatch(action -> action.effect().isPresent() && !action.progress().isEmpty());
+    assertThat(earlier.similarWording().get(0).item().text())
+        .startsWith("Ring people who live alone");
+    assertThat(earlier.similarWording().get(0).words()).contains("live", "alone", "hospital");
+    assertThat(search(who("mk-together", "sunil-mehra"), "self-neglect", ""))
+        .as("a member who reads none of them")
+        .isEmpty();
+    assertThat(search(MANAGER, "", "Hoarding")).as("another partnership").isEmpty();
+  }
+
+  @Test
+  void a_finding_is_for_its_reviews_readers_until_it_is_shared() {
+    String reference = fixture.referChild(MANAGER, "Nia Alder", "");
+    done(
+        execute(
+            MANAGER,
+            reference,
+            finding("Bruising in infants was explained away.", false, "babies", "neglect")));
+    LearningItem own = search(MANAGER, "babies", "").get(0);
+    assertThat(search(TRAINER, "", "bruise")).isEmpty();
+    assertThat(casework.learning().view(TRAINER, reference)).isEmpty();
+    assertThat(execute(TRAINER, reference, finding("A thought.", false, "babies")))
+        .isInstanceOf(Outcome.NotFound.class);
+
+    done(
+        execute(
+            MANAGER,
+            reference,
+            new LearningCommand.ClassifyFinding(
+                REVIEW, own.id(), own.themes(), true, true, true, List.of())));
+
+    assertThat(search(TRAINER, "", "bruise"))
+        .extracting(
+            LearningItem::text,
+            LearningItem::goodPractice,
+            LearningItem::repeated,
+            LearningItem::source)
+        .containsExactly(tuple(own.text(), true, true, Optional.empty()));
+    assertThat(
+            casework
+                .learning()
+                .library(TRAINER, new LearningLibrary.Filter("", Optional.empty(), ""), 1)
+                .orElseThrow()
+                .counts())
+        .filteredOn(count -> count.theme().priority())
+        .extracting(count -> count.theme().id(), LearningLibrary.ThemeCount::findings)
+        .containsExactlyInAnyOrder(
+            tuple("neglect", 1), tuple("exploitation", 0), tuple("preventing-harm", 0));
+
+    long place = learning(MANAGER, reference).entries().get(0).finding().orElseThrow().place();
+    onCase(
+        reference,
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(place, LearningEvent.FINDING)),
+            "It is wrong."));
+    assertThat(search(TRAINER, "babies", "")).isEmpty();
+  }
+
+  @Test
+  void a_finding_needs_a_known_theme_and_names_nobody() {
+    String reference = fixture.referChild(MANAGER, "Omar Larch", "");
+    assertThat(refusal(execute(MANAGER, reference, finding("Notes were lost.", false))))
+        .contains("at least one theme");
+    assertThat(refusal(execute(MANAGER, reference, finding("Notes were lost.", false, "weather"))))
+        .contains("no theme called “weather”");
+    assertThat(refusal(execute(MANAGER, reference, finding(" ", false, "recording"))))
+        .contains("Enter the finding");
+    assertThat(
+            refusal(
+                execute(
+                    MANAGER, reference, finding("Omar’s notes were lost.", false, "recording"))))
+        .contains("“Omar”");
+
+    done(execute(MANAGER, reference, finding("Notes were lost.", false, "recording")));
+    onCase(
+        reference,
+        new CorrectionCommand.Correct(
+            learning(MANAGER, reference).entries().get(0).finding().orElseThrow().place(),
+            CorrectionEvent.Corrected.WITHDRAWN,
+            new Value.YesNo(true)));
+    assertThat(search(MANAGER, "recording", "")).isEmpty();
+  }
+
+  @Test
+  void agencies_confirm_a_bulletin_without_opening_its_case() throws IOException {
+    done(fixture.publicPage.turn(MANAGER, true));
+    fixture.emails(MANAGER);
+    String reference =
+        fixture.run(
+            MANAGER,
+            """
+        - { matter: partnership-bulletin, answers: { title: Working title } }
+        - { attach: Own name.pdf, review: review-1, step: bulletin-sent, says: [Ask where the baby sleeps.] }
+        - { do: prepare-release, review: review-1, step: bulletin-sent, title: Safer sleep, summary: Ask every time., themes: [babies] }
+        - { do: submit-release, review: review-1, step: bulletin-sent, checker: tessa-crane }
+        - { by: tessa-crane, do: confirm-release, review: review-1, step: bulletin-sent }
+        - { do: publish-release, review: review-1, step: bulletin-sent }
+        """);
+    SharedLearning seen =
+        casework.sharing().awaiting(SCHOOL).stream()
+            .filter(item -> item.bulletin().isPresent())
+            .findFirst()
+            .orElseThrow();
+    assertThat(seen.reference()).isEmpty();
+    assertThat(seen.agencies())
+        .extracting(SharedLearning.AgencyStatus::agency)
+        .containsExactly("education");
+    assertThat(casework.cases().view(SCHOOL, reference)).isEmpty();
+    assertThat(
+            fixture.publicPage.release(MANAGER.partnership(), seen.id()).orElseThrow().releases())
+        .isEmpty();
+    assertThat(casework.sharing().view(MK_MANAGER, seen.id())).isEmpty();
+    assertThat(fixture.emails(MANAGER))
+        .hasSize(2)
+        .allSatisfy(
+            mail ->
+                assertThat(mail.items().toString())
+                    .contains("Learning bulletin")
+                    .doesNotContain(reference, "Safer sleep"));
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    fixture.files.writeTo(fixture.files.find(SCHOOL, seen.id(), "1").orElseThrow(), file);
+    assertThat(file.toString(StandardCharsets.ISO_8859_1)).startsWith("%PDF");
+
+    LocalDate today = fixture.today();
+    assertThat(
+            refusal(
+                answer(
+                    SCHOOL,
+                    new SharingCommand.ConfirmLearningShared(seen.id(), "housing", today, "All."))))
+        .contains("that you can answer for");
+    assertThat(
+            refusal(
+                answer(
+                    SCHOOL,
+                    new SharingCommand.ConfirmLearningShared(
+                        seen.id(), "education", today.plusDays(1), "All."))))
+        .contains("today or in the past");
+    assertThat(refusal(answer(SCHOOL, new SharingCommand.RemindAgenciesToShare(seen.id()))))
+        .contains("whole review");
+    done(
+        answer(
+            SCHOOL,
+            new SharingCommand.ConfirmLearningShared(
+                seen.id(), "education", today, "All teachers.")));
+
+    SharedLearning whole =
+        done(answer(MANAGER, new SharingCommand.RemindAgenciesToShare(seen.id())));
+    assertThat(whole.agencies())
+        .hasSize(whole.caller().framework().agencies().size())
+        .filteredOn(agency -> !agency.awaited())
+        .extracting(SharedLearning.AgencyStatus::agency)
+        .containsExactly("education");
+    assertThat(fixture.emails(MANAGER))
+        .extracting(RenderedMail::address)
+        .containsExactly("jo-stanton@example.org");
+    assertThat(casework.sharing().awaiting(SCHOOL)).noneMatch(item -> item.id().equals(seen.id()));
+    assertThat(casework.sharing().view(POLICE, seen.id()).orElseThrow().agencies().toString())
+        .doesNotContain("All teachers");
+
+    done(
+        fixture.publications.execute(
+            MANAGER,
+            reference,
+            new PublicationCommand.WithdrawRelease(
+                REVIEW, "bulletin-sent", false, "It is out of date."),
+            CommandOptions.now()));
+    assertThat(fixture.files.find(SCHOOL, seen.id(), "1")).isEmpty();
+    assertThat(casework.sharing().awaiting(POLICE)).noneMatch(item -> item.id().equals(seen.id()));
+    assertThat(
+            fixture.publicPage.release(MANAGER.partnership(), seen.id()).orElseThrow().releases())
+        .isEmpty();
+  }
+
+  @Test
+  void the_review_group_sends_the_bulletin_of_a_concluded_review() {
+    String reference = fixture.demoCase(MK_MANAGER, "Maureen Oakes");
+    fixture.run(
+        who("mk-together", "susan-bright"),
+        """
+        - { by: grace-adeyemi, case of: Maureen Oakes }
+        - { do: prepare-release, review: review-1, step: learning-bulletin, title: When care ends, summary: Visit within a week. }
+        - { do: submit-release, review: review-1, step: learning-bulletin, checker: grace-adeyemi }
+        - { by: grace-adeyemi, do: confirm-release, review: review-1, step: learning-bulletin }
+        - { do: publish-release, review: review-1, step: learning-bulletin }
+        """);
+    assertThat(
+            learning(MK_MANAGER, reference)
+                .review()
+                .step("learning-bulletin")
+                .orElseThrow()
+                .isDone())
+        .isTrue();
+    assertThat(casework.sharing().awaiting(who("mk-together", "nina-calloway")))
+        .extracting(SharedLearning::title)
+        .containsExactly("When care ends");
+    assertThat(fixture.publicPage.site(MK_MANAGER.partnership()).orElseThrow().releases())
+        .extracting(ReleaseRow::themes)
+        .containsExactly(List.of("self-neglect", "coordination"));
+  }
+
+  @Test
+  void agencies_name_attendees_and_an_absent_one_is_told() {
+    String reference = fixture.demoCase(MANAGER, "Kenneth Bolam");
+    fixture.run(
+        MANAGER,
+        """
+        - case of: Kenneth Bolam
+        - { do: arrange-learning-event, review: review-1, title: Refusing help, venue: Room 2, startsAt: T+1 10:00, agencies: [education, west-midlands-police] }
+        """);
+    String id = learning(MANAGER, reference).shared().get(0).id();
+    assertThat(fixture.emails(MANAGER))
+        .filteredOn(mail -> mail.person().equals(SCHOOL.person()))
+        .singleElement()
+        .extracting(RenderedMail::subject)
+        .asString()
+        .startsWith("Invitation: learning event");
+    assertThat(casework.sharing().view(TRAINER, id).filter(item -> item.reference().isEmpty()))
+        .as("an agency that is not invited")
+        .isEmpty();
+
+    done(
+        answer(
+            SCHOOL,
+            new SharingCommand.NameAttendee(
+                id, "education", "Pat Lee", AttendeeRole.LEAD_PRACTITIONER)));
+    LearningCommand attendance =
+        new LearningCommand.RecordLearningAttendance(REVIEW, id, List.of("west-midlands-police"));
+    assertThat(refusal(execute(MANAGER, reference, attendance))).contains("before the event");
+    fixture.pass(Duration.ofDays(5));
+    done(execute(MANAGER, reference, attendance));
+
+    assertThat(casework.sharing().view(SCHOOL, id).orElseThrow().agencies())
+        .extracting(
+            SharedLearning.AgencyStatus::absent, agency -> agency.attendee().orElseThrow().role())
+        .containsExactly(tuple(true, AttendeeRole.LEAD_PRACTITIONER));
+    assertThat(fixture.emails(MANAGER))
+        .extracting(
+            mail -> mail.person().value() + ": " + mail.subject().replaceFirst("(:| of) .*", ""))
+        .contains(
+            "peter-lowe: Your agency was not represented",
+            "jo-stanton: Share the learning from the event");
+    assertThat(
+            done(answer(
+                    POLICE,
+                    new SharingCommand.ConfirmLearningShared(
+                        id, "west-midlands-police", fixture.today(), "All sergeants.")))
+                .agencies())
+        .filteredOn(agency -> !agency.awaited())
+        .hasSize(1);
+    assertThat(
+            refusal(
+                execute(MANAGER, reference, new LearningCommand.CancelLearningMeeting(REVIEW, id))))
+        .contains("held or cancelled");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mk-together, grace-adeyemi, tom-ferris",
+    "stockport, fiona-grant, alan-dixon",
+    "kent, diane-whitlock, colm-rafferty"
+  })
+  void every_partnership_can_record_good_practice_teach_it_and_send_a_bulletin(
+      String partnership, String person, String checker) {
+    TenantUser manager = who(partnership, person);
+    if (!manager.equals(MK_MANAGER)) {
+      fixture.open(manager);
+    }
+    String course =
+        fixture.run(
+            manager,
+            """
+        - { matter: multi-agency-course, answers: { title: Speaking up, course-held-on: P1D } }
+        - { do: record-finding, review: review-1, text: A nurse challenged the plan., themes: [escalation], goodPractice: true, repeated: true }
+        - { do: link-findings, review: review-1, theme: escalation }
+        - { do: add-participants, review: review-1, list: a@example.org }
+        - { do: send-survey, review: review-1, audience: participants }
+        """);
+    assertThat(learning(manager, course).course().orElseThrow().findings())
+        .singleElement()
+        .matches(item -> item.goodPractice() && item.repeated());
+    assertThat(search(manager, "escalation", "")).hasSize(1);
+
+    String bulletin =
+        fixture.run(
+            manager,
+            """
+        - { matter: partnership-bulletin, answers: { title: Speaking up } }
+        - { do: prepare-release, review: review-1, step: bulletin-sent, title: Speaking up, summary: Challenge the plan. }
+        """);
+    ReleaseView release =
+        fixture.publications.view(manager, bulletin).orElseThrow().releases().get(0);
+    assertThat(release.rules().toEveryAgency()).isTrue();
+    assertThat(release.checkers()).as("who can confirm it").contains(new PersonId(checker));
+  }
+
+  @Test
+  void recording_attendance_completes_the_step_on_the_day_of_the_event() {
+    String reference =
+        fixture.run(
+            MANAGER,
+            """
+        - refer: case-file-audit
+          agency: dudley-council
+          facts: { child-name: Una Birch }
+          answers: { audit-of: child, scope: Neglect, timescale: A year, deadline: T+40 }
+          basis: report
+          happened: T-9
+        - { do: do-step, review: review-1, step: tool-sent, answers: { audit-questions: [{ question: "What went well?" }] }, basis: report, happened: T-8 }
+        - { do: arrange-learning-event, review: review-1, title: Audit findings, venue: Room 1, startsAt: T-2, agencies: [housing] }
+        - { do: record-event-attendance, review: review-1, attended: [housing] }
+        """);
+    CaseLearning.OfReview audit = learning(MANAGER, reference);
+    assertThat(audit.review().step("learning-event").orElseThrow().met().orElseThrow().day())
+        .isEqualTo(audit.shared().get(0).day());
+  }
+
+  private static String course(int people, String heldOn) {
+    String reference =
+        fixture.run(
+            TRAINER,
+            "- { matter: multi-agency-course, answers: { title: Safer sleep, course-completed-on: %s } }"
+                .formatted(heldOn));
+    done(
+        execute(
+            TRAINER,
+            reference,
+            new LearningCommand.AddParticipants(
+                REVIEW,
+                "Name\tEmail\tManager\n"
+                    + IntStream.range(0, people)
+                        .mapToObj(
+                            i ->
+                                "Person %1$d\tp%1$d@example.org\tm%2$d@example.org\n"
+                                    .formatted(i, i % 2))
+                        .collect(Collectors.joining())
+                    + "P0@Example.org")));
+    return reference;
+  }
+
+  private static SurveyResults survey(String reference, int index) {
+    return learning(TRAINER, reference).course().orElseThrow().surveys().get(index);
+  }
+
+  private static SurveyService.Status reply(String path, Map<String, String> answers) {
+    return casework
+        .surveys()
+        .reply("dudley", path.substring(path.lastIndexOf('/') + 1), answers)
+        .status();
+  }
+
+  private static List<RenderedMail> surveyEmails() {
+    return fixture.emails(MANAGER).stream()
+        .filter(mail -> mail.items().get(0).kind() == MailKind.SURVEY)
+        .toList();
+  }
+
+  @Test
+  void fourteen_replies_from_twenty_are_70_per_cent_and_the_other_six_are_reminded() {
+    String reference = course(20, "P3M2D");
+    LearningCommand send =
+        new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, false);
+    assertThat(done(execute(TRAINER, reference, send)).links()).isEmpty();
+    List<RenderedMail> sent = surveyEmails();
+    assertThat(sent)
+        .hasSize(20)
+        .allSatisfy(
+            mail -> assertThat(mail.name() + mail.items()).doesNotContain("Person", "Safer sleep"));
+    List<String> paths = sent.stream().map(mail -> mail.joinPath().orElseThrow()).toList();
+
+    paths
+        .subList(0, 4)
+        .forEach(path -> assertThat(reply(path, REPLY)).isEqualTo(SurveyService.Status.RECEIVED));
+    assertThat(survey(reference, 0).withheld()).isTrue();
+    assertThat(survey(reference, 0).questions())
+        .allMatch(result -> result.totals().isEmpty() && result.comments().isEmpty());
+    assertThat(reply(paths.get(0), REPLY)).isEqualTo(SurveyService.Status.USED);
+    assertThat(reply(paths.get(4), Map.of("knowledge", "perhaps")))
+        .isEqualTo(SurveyService.Status.OPEN);
+    paths.subList(4, 14).forEach(path -> reply(path, REPLY));
+
+    SurveyResults results = survey(reference, 0);
+    assertThat(results.percent()).isEqualTo(70);
+    assertThat(results.step().isDone()).isTrue();
+    assertThat(results.questions().get(0).totals())
+        .extracting(SurveyResults.Total::count)
+        .containsExactly(14, 0, 0, 0);
+    done(execute(TRAINER, reference, send));
+    List<RenderedMail> reminders = surveyEmails();
+    assertThat(reminders)
+        .extracting(RenderedMail::address)
+        .containsExactlyInAnyOrderElementsOf(
+            sent.subList(14, 20).stream().map(RenderedMail::address).toList());
+
+    RenderedMail again =
+        reminders.stream()
+            .filter(mail -> mail.address().equals(sent.get(14).address()))
+            .findFirst()
+            .orElseThrow();
+    assertThat(reply(again.joinPath().orElseThrow(), REPLY))
+        .isEqualTo(SurveyService.Status.RECEIVED);
+    assertThat(reply(paths.get(14), REPLY))
+        .as("their earlier link")
+        .isEqualTo(SurveyService.Status.USED);
+
+    LearningCommand remove =
+        new LearningCommand.RemoveSurveyComment(
+            REVIEW, SurveyAudience.PARTICIPANTS, results.questions().get(2).comments().get(0).id());
+    assertThat(refusal(execute(TRAINER, reference, remove))).contains("business unit");
+    done(execute(MANAGER, reference, remove));
+    assertThat(survey(reference, 0).questions().get(2).comments()).hasSize(14);
+  }
+
+  @Test
+  void managers_get_their_own_questions_after_the_participants() {
+    String reference = course(3, "P1M");
+    LearningCommand managers =
+        new LearningCommand.SendSurvey(REVIEW, SurveyAudience.MANAGERS, true);
+    assertThat(refusal(execute(TRAINER, reference, managers))).contains("Survey of participants");
+    CaseLearning early =
+        done(
+            execute(
+                TRAINER,
+                reference,
+                new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, true)));
+    assertThat(
+            early
+                .caseView()
+                .history()
+                .get(early.caseView().history().size() - 1)
+                .verdict()
+                .marks()
+                .toString())
+        .as("sent before three months")
+        .contains("DU-H-22");
+
+    List<SurveyLinkIssuer.Issued> links = done(execute(TRAINER, reference, managers)).links();
+    assertThat(links)
+        .extracting(SurveyLinkIssuer.Issued::address)
+        .containsExactly("m0@example.org", "m1@example.org");
+    String secret = links.get(1).secret().value();
+    assertThat(casework.surveys().open("dudley", secret).questions())
+        .extracting(Field::id)
+        .contains("team-practice");
+    assertThat(casework.surveys().open("mk-together", secret).status())
+        .isEqualTo(SurveyService.Status.CLOSED);
+    assertThat(casework.surveys().open("Not one", "short").status())
+        .isEqualTo(SurveyService.Status.CLOSED);
+
+    long place = learning(TRAINER, reference).course().orElseThrow().participants().get(1).place();
+    onCase(
+        reference,
+        new CorrectionCommand.Correct(
+            place, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
+    assertThat(casework.surveys().open("dudley", secret).status())
+        .as("once their participant is removed")
+        .isEqualTo(SurveyService.Status.CLOSED);
+    fixture.pass(Duration.ofDays(61));
+    assertThat(reply(links.get(0).path(), REPLY)).isEqualTo(SurveyService.Status.CLOSED);
+  }
+
+  @Test
+  void a_course_links_only_findings_that_its_organiser_can_see() {
+    String source = fixture.referChild(MANAGER, "Ivy Rowan", "");
+    done(execute(MANAGER, source, finding("Supervision was irregular.", true, "supervision")));
+    done(execute(MANAGER, source, finding("Caseloads were high.", false, "workload")));
+    String shared = search(MANAGER, "supervision", "").get(0).id();
+    String hidden = search(MANAGER, "workload", "").get(0).id();
+    String reference = course(1, "P1M");
+
+    assertThat(
+            refusal(
+                execute(
+                    TRAINER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(hidden)))))
+        .contains("findings that you can see");
+    done(execute(MANAGER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(hidden))));
+    CaseLearning.CourseView course =
+        done(execute(TRAINER, reference, new LearningCommand.LinkFindings(REVIEW, List.of(shared))))
+            .reviews()
+            .get(0)
+            .course()
+            .orElseThrow();
+
+    assertThat(course.findings()).extracting(LearningItem::id).containsExactly(shared);
+    assertThat(course.otherFindings()).isEqualTo(1);
+    assertThat(
+            refusal(
+                execute(
+                    MANAGER, source, new LearningCommand.AddParticipants(REVIEW, "a@example.org"))))
+        .contains("not a course");
+  }
+}
