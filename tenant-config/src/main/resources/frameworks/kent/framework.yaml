@@ -1598,13 +1598,13 @@ reviews:
         options: { answered: Every recommendation is answered, noted: The report is noted }
         if they disagree: not set
 
-  scrutiny-diary:
-    name: Scrutiny diary
+  scrutiny-work-diary:
+    name: Scrutiny work diary
     concept: scrutiny diary
     rule: KE-Q-01
     matter: yes
     reference prefix: DIARY
-    register: Scrutiny diary
+    register: Scrutiny work diary
     scrutiny diary: yes
     referral: { rule: KE-Q-01, by: partnership-scrutineer }
 

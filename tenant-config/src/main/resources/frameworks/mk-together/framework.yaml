@@ -288,7 +288,7 @@ bodies:
       yearly-contributions: { duty: Agency contributions agreed for the year, who: mk-together-team, opens: agency-contributions, rule: MK-R-01, at least: 1, in each: year }
       scrutineer-one-to-ones:
         duty: One-to-one meetings held with key members
-        opens: scrutiny-diary
+        opens: scrutiny-work-diary
         who: safeguarding-scrutineer
         rule: MK-Q-06
         says: The scrutineer seeks assurance from key members through regular one-to-one meetings.
@@ -4015,13 +4015,13 @@ reviews:
         options: { answered: Every recommendation is answered, noted: The report is noted }
         if they disagree: not set
 
-  scrutiny-diary:
-    name: Scrutiny diary
+  scrutiny-work-diary:
+    name: Scrutiny work diary
     concept: scrutiny diary
     rule: MK-Q-06
     matter: yes
     reference prefix: DIARY
-    register: Scrutiny diary
+    register: Scrutiny work diary
     scrutiny diary: yes
     referral: { rule: MK-Q-06, by: safeguarding-scrutineer }
 

@@ -62,7 +62,13 @@ class ComparisonBenchmark {
       for (int number = 0; number < PARTNERSHIPS; number++) {
         PartnershipId partnership = new PartnershipId("area-" + (char) ('a' + number));
         open(partnership, provisioner, casework, today);
-        List<PastReview> history = history(provisioner.framework(partnership), today);
+        Framework framework =
+            casework
+                .partnerships()
+                .resolveCaller(new TenantUser(partnership, SCRUTINEER))
+                .orElseThrow()
+                .framework();
+        List<PastReview> history = history(framework, today);
         installation
             .store()
             .inTransaction(

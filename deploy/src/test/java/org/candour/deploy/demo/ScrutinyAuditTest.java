@@ -210,10 +210,15 @@ class ScrutinyAuditTest {
         .hasSizeGreaterThan(2)
         .allMatch(sampled -> sampled.state() == CaseState.BLIND);
     int files = 0;
+    long rapid = 0;
     for (AuditView.Case sampled : work.cases()) {
       String reference = sampled.reference().orElseThrow();
       Worksheet sheet = audits.worksheet(IMRAN, audit, sampled.position()).orElseThrow();
       CaseView whole = casework.cases().view(GRACE, reference).orElseThrow();
+      if (whole.assessment().reviews().stream()
+          .anyMatch(review -> review.type().concept().equals("rapid review"))) {
+        rapid++;
+      }
       StepStatus decision =
           AuditedDecision.of(whole.assessment().reviews().get(0)).orElseThrow().status();
       List<String> reasons =
@@ -246,7 +251,7 @@ class ScrutinyAuditTest {
     }
     assertThat(files).isPositive();
     assertThat(figures(IMRAN).leavesOut()).isTrue();
-    assertThat(figures(IMRAN).decided()).isEqualTo(Count.exact(decided - work.cases().size()));
+    assertThat(figures(IMRAN).decided()).isEqualTo(Count.exact(decided - rapid));
     assertThat(
             audits
                 .view(IMRAN, begin(IMRAN, "decision-audit"))

@@ -13,8 +13,8 @@ final class ScrutinyAuditEntryFormatter {
       return EntryText.of(sample.blind() ? "Sample chosen for a blind audit" : "Sample chosen");
     } else if (event instanceof ScrutinyAuditEvent.BlindAuditBegan began) {
       return EntryText.of("Blind audit began (" + began.audit() + ")");
-    } else if (event instanceof ScrutinyAuditEvent.OwnDecisionRecorded decision) {
-      return EntryText.of("Blind audit ended (" + decision.audit() + ")");
+    } else if (event instanceof ScrutinyAuditEvent.OwnDecisionRecorded own) {
+      return EntryText.of("Blind audit ended (" + own.audit() + ")");
     } else if (event instanceof ScrutinyAuditEvent.WorksheetSaved saved) {
       return EntryText.of("Audit worksheet saved (" + saved.audit() + ")");
     } else if (event instanceof ScrutinyAuditEvent.WorksheetFiled filed) {
