@@ -1002,7 +1002,7 @@ examples:
 
   what-an-audit-says:
     name: An audit must state who it is about, its scope, its timescale and its deadline
-    rules: [DU-A-06, DU-E-09]
+    rules: [DU-A-06, DU-E-09, DU-T-01]
     review: case-file-audit
     rows:
       - { when: { at: 2026-03-02, by: education, refer: case-file-audit, without: audit-of }, then: { refused: [DU-A-06] } }
