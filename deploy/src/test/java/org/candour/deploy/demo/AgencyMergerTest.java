@@ -21,6 +21,7 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.returns.ReturnLocator;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.review.OrganisationMerge;
 import org.candour.deploy.admin.InstallationFixture;
@@ -157,7 +158,11 @@ class AgencyMergerTest {
                       "cnwl",
                       Optional.of("return"),
                       Map.of("what-is-known", new Value.Text("Two visits.")),
-                      Map.of()),
+                      casework
+                          .returns()
+                          .view(HOSPITAL, new ReturnLocator(reference, "review-1", STEP, "cnwl"))
+                          .orElseThrow()
+                          .seen()),
                   CommandOptions.now()));
       assertThat(owed(casework, reference)).isEmpty();
     }
