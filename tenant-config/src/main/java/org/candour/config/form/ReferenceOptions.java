@@ -20,22 +20,6 @@ import org.jspecify.annotations.Nullable;
 public record ReferenceOptions(Map<?, ?> root) {
   private static final String REFERRAL = "referral";
 
-  /** The categories by which partnerships' types of review are compared. */
-  private static final List<String> CONCEPTS =
-      List.of(
-          "rapid review",
-          "statutory review",
-          "adult review",
-          "domestic abuse death review",
-          "child death review",
-          "learning review",
-          "notice of a death",
-          "audit",
-          "escalation",
-          "report",
-          "risk",
-          "other");
-
   private static final Map<String, String> GROUP_LABELS =
       Map.of(
           "agencies", "Organisations",
@@ -77,7 +61,8 @@ public record ReferenceOptions(Map<?, ?> root) {
   /** Returns the usual categories of review, and any others that the policy uses. */
   private Stream<PolicyFormOption> concepts() {
     return Stream.concat(
-            CONCEPTS.stream(),
+            SchemaNavigator.published().at("reviews.any.concept").stream()
+                .flatMap(schema -> SchemaNavigator.texts(schema, "x-options").stream()),
             keys(root, "reviews").values().stream()
                 .flatMap(
                     review ->

@@ -33,7 +33,7 @@ class BuilderFormTest {
             .filter(
                 path ->
                     path.matches(
-                        "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*\\.asks"))
+                        "(bodies|ladders|case duties|reviews\\.[^.]+\\.steps)\\.[^.]+|.*(referral|(steps|duties)\\.[^.]+)\\.asks"))
             .toList();
     assertThat(paths).hasSizeGreaterThan(20);
     for (String path : paths) {
