@@ -2,6 +2,7 @@ package org.candour.application.command;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
@@ -33,6 +34,10 @@ public sealed interface PublicationCommand extends Command {
       String editionNote,
       List<String> themes)
       implements PublicationCommand {
+    public PrepareRelease {
+      themes = Objects.requireNonNullElse(themes, List.of());
+    }
+
     /** Chooses content that has no themes. */
     public PrepareRelease(
         String review,

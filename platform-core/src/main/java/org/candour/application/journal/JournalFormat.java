@@ -19,12 +19,14 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.PersonCommand;
+import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.SealedTypes;
 import org.candour.application.command.StoredNames;
@@ -36,6 +38,7 @@ import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.SamplingEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.tenancy.PersonId;
@@ -119,6 +122,8 @@ public final class JournalFormat {
             .addMixIn(Value.Personal.class, PersonalValueMixin.class)
             .addMixIn(PersonId.class, PersonIdMixin.class)
             .addMixIn(Sitting.class, SittingMixin.class)
+            .addMixIn(PublicationEvent.ReleasePrepared.class, ThemesMixin.class)
+            .addMixIn(PublicationCommand.PrepareRelease.class, ThemesMixin.class)
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
@@ -203,6 +208,12 @@ public final class JournalFormat {
   interface SampleMixin {
     @JsonInclude(JsonInclude.Include.NON_ABSENT)
     Optional<String> audit();
+  }
+
+  /** Omits empty themes, to match what was serialised before the field existed. */
+  interface ThemesMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<String> themes();
   }
 
   /** Omits an absent document, to match entries written before the field existed. */

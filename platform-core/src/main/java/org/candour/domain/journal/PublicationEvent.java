@@ -2,6 +2,7 @@ package org.candour.domain.journal;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
@@ -41,7 +42,7 @@ public sealed interface PublicationEvent extends JournalEvent {
       implements PublicationEvent {
     public ReleasePrepared {
       files = List.copyOf(files);
-      themes = List.copyOf(themes);
+      themes = List.copyOf(Objects.requireNonNullElse(themes, List.of()));
       answers = Map.copyOf(answers);
     }
 

@@ -27,7 +27,6 @@ import org.candour.web.form.CommandOptionFields;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
-import org.candour.web.learning.LearningUrls;
 import org.candour.web.meetings.MeetingTaskLinks;
 
 /**
@@ -305,7 +304,7 @@ public record ReleasePanel(
     if (release.status().live().filter(ReleaseStatus.Edition::isPublic).isEmpty()) {
       return new Published(
           article.withoutLinks(),
-          LearningUrls.shared(caller, row.id()),
+          Urls.of("p", caller.who().partnership().value(), "learning", "shared", row.id()),
           "",
           release.canManage(),
           false,
