@@ -121,7 +121,7 @@ class NewPartnershipIT extends BrowserTest {
     jo.assertShows("No change was made");
     assertEquals(open - 1, questions.count());
     jos.navigate(jos.url().replaceAll("/policy/.*", "/work"));
-    jo.assertShows("Finish setting up your policy: " + (open - 1) + " tasks");
+    jo.assertShows("Finish setting up your policy: " + (open - 1) + " points to set or confirm");
   }
 
   @Test

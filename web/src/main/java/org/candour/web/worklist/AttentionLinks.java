@@ -254,7 +254,10 @@ public class AttentionLinks {
         ? List.of()
         : List.of(
             Link.to(
-                "Finish setting up your policy: " + open + (open == 1 ? " task" : " tasks"),
+                "Finish setting up your policy: "
+                    + open
+                    + (open == 1 ? " point" : " points")
+                    + " to set or confirm",
                 Urls.of("p", caller.who().partnership().value(), "policy", "tasks")));
   }
 }
