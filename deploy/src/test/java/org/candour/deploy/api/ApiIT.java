@@ -473,8 +473,10 @@ class ApiIT {
 
   @Test
   void one_person_may_serve_several_partnerships() {
-    assertEquals(
-        4, scrutineer.get("/partnerships", "Partnerships").body().path("partnerships").size());
+    // The fictional partnerships are added only after a sign-in page has been served.
+    assertThat(
+            scrutineer.get("/partnerships", "Partnerships").body().findValuesAsText("partnership"))
+        .containsExactlyInAnyOrder("kent", "mk-together");
   }
 
   @Test
@@ -1362,6 +1364,7 @@ class ApiIT {
     scrutineer.post(entries, ended).expectStatus(404);
     team.post(entries, ended).expectStatus(200);
     scrutineer.get(MK + "/cases/" + reference, "CaseFile");
+    team.post(entries, "{'do': 'declare-conflict', 'person': 'martin-ellery'}").expectStatus(200);
     String last =
         team.post(entries, "{'do': 'declare-conflict', 'person': 'grace-adeyemi'}")
             .expectStatus(422)
@@ -1534,15 +1537,18 @@ class ApiIT {
                     + "'}")
             .expectStatus(403);
     assertTrue(self.reasons().contains("You cannot give yourself a role"), self::reasons);
-    JsonNode own = appointmentsOf(dudley.get(DUDLEY + "/people", "People").body(), "angela-dunn");
-    TestApiClient.ApiResponse last =
-        people(
-                dudley,
-                "{'do':'end-appointment','because':'left','appointment':'"
-                    + own.path("appointment").asText()
-                    + "'}")
-            .expectStatus(422);
+    endAppointmentInDudley("sunita-bains").expectStatus(200);
+    TestApiClient.ApiResponse last = endAppointmentInDudley("angela-dunn").expectStatus(422);
     assertTrue(last.reasons().contains("no one in the business unit"), last::reasons);
+  }
+
+  private TestApiClient.ApiResponse endAppointmentInDudley(String person) {
+    JsonNode held = appointmentsOf(dudley.get(DUDLEY + "/people", "People").body(), person);
+    return people(
+        dudley,
+        "{'do':'end-appointment','because':'left','appointment':'"
+            + held.path("appointment").asText()
+            + "'}");
   }
 
   @Test

@@ -1,32 +1,13 @@
 package org.candour.deploy.browser;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.microsoft.playwright.Page;
-import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Reads the demo's cases, meetings and registers, and changes none of them. */
 @DisplayName("The pages after a decision and for ordinary business suit a phone and a keyboard:")
-class AfterDecisionPagesIT extends BrowserTest {
+class AfterDecisionPagesIT extends AbstractPageSweep {
   private static final String REPORT = "/reviews/review-1/documents/review-report";
   private static final String RELEASE = "/reviews/review-1/publication/publication";
-
-  private final SoftAssertions softly = new SoftAssertions();
-  private Page page;
-
-  @BeforeEach
-  void openPage() {
-    page = page();
-  }
-
-  @AfterEach
-  void reportEveryFault() {
-    softly.assertAll();
-  }
 
   @Test
   void reviewer_and_costs() {
@@ -141,12 +122,6 @@ class AfterDecisionPagesIT extends BrowserTest {
     checkAll(link("Record the impact check"), link("Set the date and method"));
   }
 
-  private BrowserUser signedIn(String partnership, String name) {
-    BrowserUser user = new BrowserUser(page, partnership);
-    user.signInAs(name);
-    return user;
-  }
-
   /** Searches for the case, because those of other tests may fill the first page of the list. */
   private String demoCase(BrowserUser user, String name) {
     user.open("/cases");
@@ -156,30 +131,9 @@ class AfterDecisionPagesIT extends BrowserTest {
     return link(name).replaceAll("[?#].*", "");
   }
 
-  private String link(String text) {
-    return page.locator("main a:has-text('" + text + "')").first().getAttribute("href");
-  }
-
-  private void checkAll(String... urls) {
-    for (String url : urls) {
-      check(url);
-    }
-  }
-
-  private void check(String url) {
-    page.setViewportSize(1280, 900);
-    assertThat(page.navigate(url).status()).as(url).isEqualTo(200);
-    softly.check(() -> assertAccessible(page));
+  @Override
+  void checkAtDesktopWidth() {
+    super.checkAtDesktopWidth();
     softly.check(() -> KeyboardChecker.assertOperable(page));
-
-    page.setViewportSize(375, 800);
-    softly.check(() -> assertAccessible(page));
-    softly
-        .assertThat(
-            page.evaluate(
-                "document.documentElement.scrollWidth - document.documentElement.clientWidth"))
-        .as("sideways scrolling on %s", url)
-        .isEqualTo(0);
-    screenshot(page, "narrow" + url.replaceAll("\\W+", "-"));
   }
 }

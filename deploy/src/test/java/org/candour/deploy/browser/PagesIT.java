@@ -208,23 +208,23 @@ class PagesIT extends BrowserTest {
   @Test
   void show_the_recurring_duties_of_a_body_and_record_one_as_done() {
     BrowserUser v = new BrowserUser(pageWithoutJavaScript(), "mk-together");
-    v.signInAs("Imran Qureshi");
+    v.signInAs("Grace Adeyemi");
     v.open("/meetings");
     v.page().locator("a[href$='/bodies/mktsp']").click();
     screenshot(v.page(), "body");
     v.assertShows("Programme of meetings");
     v.assertShows("Training and workforce");
-    v.page().locator("a[href$='/duties/scrutiny-exercise']").click();
-    v.page().locator("#note").fill("Neglect was the theme.");
+    v.page().locator("a[href$='/duties/yearly-contributions']").click();
+    v.page().locator("#note").fill("The shares are unchanged.");
     screenshot(v.page(), "duty");
     v.press("Record");
     v.assertShows("Your changes have been recorded");
     assertTrue(v.page().url().contains("/bodies/mktsp"), v.page().url());
-    v.assertShows("Neglect was the theme.");
-    v.page().locator("a[href$='/back']").first().click();
+    v.assertShows("The shares are unchanged.");
+    v.page().locator("#duty-yearly-contributions a[href$='/back']").first().click();
     v.press("Withdraw");
     v.assertShows("The entry has been withdrawn.");
-    assertFalse(v.page().content().contains("Neglect was the theme."));
+    assertFalse(v.page().content().contains("The shares are unchanged."));
   }
 
   @Test

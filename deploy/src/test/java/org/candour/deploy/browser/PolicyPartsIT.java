@@ -44,24 +44,27 @@ class PolicyPartsIT extends BrowserTest {
     v.press("Save");
     v.assertShows("At least 4 members");
     v.assertShows("At least 5 members");
-    v.assertShows("These examples no longer give the expected result");
     assertAccessible(page);
     screenshot(page, "policy-saved");
-    page.locator("a:has-text('Check the draft and fix errors')").click();
-    for (int n = 0; n < 60 && page.locator("text=examples are running").count() > 0; n++) {
-      page.waitForTimeout(1000);
-      page.reload();
-    }
+    v.open("/policy/draft/checks");
+    awaitExamples(page);
+    v.assertShows("Is that intended?");
     assertAccessible(page);
     screenshot(page, "policy-checks");
-    int groups = page.locator("button:has-text('Accept the new result')").count();
+    Locator accept = page.locator("button[name^='choice-'][value='yes']");
+    int groups = accept.count();
     assertTrue(groups > 0);
-    v.press("Accept the new result");
+    accept.first().click();
+    page.waitForLoadState();
+    awaitExamples(page);
+    assertEquals(groups - 1, accept.count());
+  }
+
+  private static void awaitExamples(Page page) {
     for (int n = 0; n < 60 && page.locator("text=examples are running").count() > 0; n++) {
       page.waitForTimeout(1000);
       page.reload();
     }
-    assertEquals(groups - 1, page.locator("button:has-text('Accept the new result')").count());
   }
 
   @Test
@@ -109,7 +112,7 @@ class PolicyPartsIT extends BrowserTest {
     Page page = pageWithoutJavaScript();
     BrowserUser v = writes(page, "dudley", "Angela Dunn");
     page.locator("a:has-text('Add a type of review')").click();
-    page.locator("input[name='like']").first().check(FORCED);
+    page.locator("input[name='like']:not([value='_blank'])").first().check(FORCED);
     v.answer("name", "Learning circle");
     v.press("Add");
     v.assertShows("If a case started today");

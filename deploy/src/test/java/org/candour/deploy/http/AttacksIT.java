@@ -123,7 +123,12 @@ class AttacksIT extends AbstractHttpTestCase {
             "document",
             "businessItem",
             "release",
-            "section")) {
+            "section",
+            "subject",
+            "learningItem",
+            "pastReview",
+            "period",
+            "table")) {
       parts.put(part, "x");
     }
     parts.put("partnership", "mk-together");
@@ -133,6 +138,7 @@ class AttacksIT extends AbstractHttpTestCase {
     parts.put("appointment", "1");
     parts.put("form", "attendance");
     parts.put("spot", "1");
+    parts.put("contents", "reviews");
     return parts;
   }
 

@@ -1,0 +1,65 @@
+package org.candour.deploy.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** The base class of tests that check pages at two widths and report every fault together. */
+abstract class AbstractPageSweep extends BrowserTest {
+  final SoftAssertions softly = new SoftAssertions();
+  Page page;
+
+  @BeforeEach
+  void openPage() {
+    page = page();
+  }
+
+  @AfterEach
+  void reportEveryFault() {
+    softly.assertAll();
+  }
+
+  BrowserUser signedIn(String partnership, String name) {
+    BrowserUser user = new BrowserUser(page, partnership);
+    user.signInAs(name);
+    return user;
+  }
+
+  String link(String text) {
+    return page.locator("main a:has-text('" + text + "')").first().getAttribute("href");
+  }
+
+  void checkAll(String... urls) {
+    for (String url : urls) {
+      check(url);
+    }
+  }
+
+  void check(String url) {
+    page.setViewportSize(1280, 900);
+    assertThat(page.navigate(url).status()).as(url).isEqualTo(200);
+    checkAtDesktopWidth();
+
+    page.setViewportSize(375, 800);
+    softly.check(() -> assertAccessible(page));
+    checkSidewaysScrolling();
+    screenshot(page, "narrow" + url.replaceAll("\\W+", "-"));
+  }
+
+  void checkAtDesktopWidth() {
+    softly.check(() -> assertAccessible(page));
+    checkSidewaysScrolling();
+  }
+
+  private void checkSidewaysScrolling() {
+    softly
+        .assertThat(
+            page.evaluate(
+                "document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+        .as("sideways scrolling on %s at %d pixels", page.url(), page.viewportSize().width)
+        .isEqualTo(0);
+  }
+}
