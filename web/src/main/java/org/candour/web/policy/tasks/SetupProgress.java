@@ -47,12 +47,12 @@ record SetupProgress(
     PANELS(
         "Set up your panels and groups",
         "Who sits on each, who chairs it and its quorum.",
-        "/policy/draft/part?at=bodies",
+        "/policy/draft/overview/panels",
         Framework::bodies),
     REVIEWS(
         "Set up your types of review",
         "The steps, deadlines and forms of each.",
-        "/policy/draft/part?at=reviews",
+        "/policy/draft/chapters",
         Framework::reviews);
 
     private final String task;

@@ -1,0 +1,74 @@
+package org.candour.deploy.http;
+
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * No action in the policy editor produces a server error, and undo restores the draft after each.
+ * The properties {@code candour.editor.steps} and {@code candour.editor.seed} choose a longer or
+ * different walk.
+ */
+class PolicyEditorWalkIT extends AbstractHttpTestCase {
+  private static final int STEPS = Integer.getInteger("candour.editor.steps", 30);
+  private static final long SEED = Long.getLong("candour.editor.seed", 1);
+  private static final Map<String, Integer> USED = new ConcurrentHashMap<>();
+
+  @ParameterizedTest(name = "{0} {2}")
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          mk-together | martin-ellery | {}
+          dudley      | sunita-bains  | {}
+          stockport   | ben-yardley   | {}
+          kent        | colm-rafferty | {}
+          dudley      | sunita-bains  | {'template': 'children'}
+          kent        | colm-rafferty | {'template': 'children-and-adults'}
+          """)
+  void a_framework_survives_any_forms(String partnership, String person, String beginning) {
+    RawHttpUser user = RawHttpUser.signedIn(baseUrl(), person).waitingForRateLimits();
+    try (WalkedDraft draft = new WalkedDraft(user, partnership, beginning)) {
+      long seed = SEED + (partnership + beginning).hashCode();
+      check(
+          new EditorWalk(user, partnership, draft, seed, USED),
+          "/p/" + partnership + "/policy/draft/chapters");
+    }
+  }
+
+  @Test
+  void a_blank_review_type_survives_any_forms() {
+    RawHttpUser user = RawHttpUser.signedIn(baseUrl(), "ben-yardley").waitingForRateLimits();
+    String form = "/p/stockport/policy/draft/another-review";
+    try (WalkedDraft draft = new WalkedDraft(user, "stockport", "{}")) {
+      List<String> fields = new ArrayList<>(List.of("like", "_blank", "name", "Walked review"));
+      Jsoup.parse(user.get(form).body())
+          .select("main form input[type=hidden]")
+          .forEach(hidden -> fields.addAll(List.of(hidden.attr("name"), hidden.val())));
+      RawHttpResponse added = user.postBody(form, RawHttpUser.form(fields));
+      assertThat(added.status()).as(added.body()).isEqualTo(303);
+      draft.accept();
+
+      EditorWalk walk = new EditorWalk(user, "stockport", draft, SEED, USED);
+      walk.keepTo("walked-review");
+      check(walk, EditorWalk.local(added.header("Location").orElseThrow()));
+    }
+  }
+
+  private static void check(EditorWalk walk, String start) {
+    List<String> failures = walk.walk(start, STEPS);
+    System.out.printf(
+        "%d steps, %d saves; %d kinds of link and button so far%n", STEPS, walk.saves(), USED.size());
+    failures.forEach(System.out::println);
+    assertThat(failures).as("with seed %d", SEED).isEmpty();
+  }
+}
