@@ -1,20 +1,18 @@
 package org.candour.deploy.http;
 
 import java.util.ArrayList;
-import java.util.function.Function;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
-import java.util.Random;
-import java.util.regex.Matcher;
-import java.util.TreeMap;
-import java.net.URI;
 
 /**
  * A seeded random walk over the policy editor's links, forms and buttons. It prefers the kinds of
@@ -44,7 +42,11 @@ final class EditorWalk {
    * @param used how often each kind of link and button has been used, shared between walks
    */
   EditorWalk(
-      RawHttpUser user, String partnership, WalkedDraft draft, long seed, Map<String, Integer> used) {
+      RawHttpUser user,
+      String partnership,
+      WalkedDraft draft,
+      long seed,
+      Map<String, Integer> used) {
     this.user = user;
     this.draft = draft;
     this.editor = "/p/" + partnership + "/policy/draft";
@@ -95,10 +97,16 @@ final class EditorWalk {
   }
 
   private <T> T leastUsed(List<T> choices, Function<T, String> kind) {
-    int fewest = choices.stream().mapToInt(each -> used.getOrDefault(kind.apply(each), 0)).min().orElseThrow();
+    int fewest =
+        choices.stream()
+            .mapToInt(each -> used.getOrDefault(kind.apply(each), 0))
+            .min()
+            .orElseThrow();
     T chosen =
         filler.any(
-            choices.stream().filter(each -> used.getOrDefault(kind.apply(each), 0) <= fewest + 1).toList());
+            choices.stream()
+                .filter(each -> used.getOrDefault(kind.apply(each), 0) <= fewest + 1)
+                .toList());
     used.merge(kind.apply(chosen), 1, Integer::sum);
     return chosen;
   }
@@ -150,7 +158,9 @@ final class EditorWalk {
             action,
             form.attr("enctype").startsWith("multipart")
                 ? user.send(
-                    "POST " + action + " HTTP/1.1\nContent-Type: multipart/form-data; boundary=next-part",
+                    "POST "
+                        + action
+                        + " HTTP/1.1\nContent-Type: multipart/form-data; boundary=next-part",
                     multipart(fields))
                 : user.postBody(action, RawHttpUser.form(fields)),
             request);
@@ -201,11 +211,15 @@ final class EditorWalk {
 
   /** Reduces a URL to its route and the keys that it edits, without the ids of what it edits. */
   private static String kind(String url) {
-    String rest = url.replaceFirst("^/p/[^/]+/policy/draft", "").replace("%20", "_").replace("+", "_");
+    String rest =
+        url.replaceFirst("^/p/[^/]+/policy/draft", "").replace("%20", "_").replace("+", "_");
     Matcher section = Pattern.compile("(?:[?&]at=|/part/)([^&]*)").matcher(rest);
     String keys =
         section.find()
-            ? section.group(1).replaceAll("([^.]+)\\.[^.]+", "$1").replaceAll("(%5B|~)\\d+(%5D)?", "")
+            ? section
+                .group(1)
+                .replaceAll("([^.]+)\\.[^.]+", "$1")
+                .replaceAll("(%5B|~)\\d+(%5D)?", "")
             : "";
     return rest.replaceFirst("/part/[^?]*", "/part")
             .replaceAll("(/[^/?]+)/[^/?]+", "$1")

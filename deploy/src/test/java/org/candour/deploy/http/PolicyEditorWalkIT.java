@@ -1,14 +1,13 @@
 package org.candour.deploy.http;
 
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-
-import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -67,7 +66,8 @@ class PolicyEditorWalkIT extends AbstractHttpTestCase {
   private static void check(EditorWalk walk, String start) {
     List<String> failures = walk.walk(start, STEPS);
     System.out.printf(
-        "%d steps, %d saves; %d kinds of link and button so far%n", STEPS, walk.saves(), USED.size());
+        "%d steps, %d saves; %d kinds of link and button so far%n",
+        STEPS, walk.saves(), USED.size());
     failures.forEach(System.out::println);
     assertThat(failures).as("with seed %d", SEED).isEmpty();
   }

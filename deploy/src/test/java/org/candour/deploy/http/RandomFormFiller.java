@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-
 import java.util.random.RandomGenerator;
 import org.jsoup.nodes.Element;
 
@@ -13,17 +12,49 @@ import org.jsoup.nodes.Element;
 record RandomFormFiller(RandomGenerator random) {
   private static final List<String> TEXTS =
       List.of(
-          "", " ", "0", "-1", "3", "15", "99999999999999999999", "1.5", "yes", "not set",
-          "5 working days", "day 3", "2026-02-30", "2027-01-04", "referral", "decision",
-          "Review Group", "Police", "a: b", "- item", "# note", "[x, {y}]", "*star", "&anchor",
-          "\"quoted", "it's", "back\\slash", "$view #end", "<b>bold</b>", "%s %d", "a.b[0]",
-          "two\nlines", "tab\there", "Żółć ماه 😀", "x".repeat(3000));
+          "",
+          " ",
+          "0",
+          "-1",
+          "3",
+          "15",
+          "99999999999999999999",
+          "1.5",
+          "yes",
+          "not set",
+          "5 working days",
+          "day 3",
+          "2026-02-30",
+          "2027-01-04",
+          "referral",
+          "decision",
+          "Review Group",
+          "Police",
+          "a: b",
+          "- item",
+          "# note",
+          "[x, {y}]",
+          "*star",
+          "&anchor",
+          "\"quoted",
+          "it's",
+          "back\\slash",
+          "$view #end",
+          "<b>bold</b>",
+          "%s %d",
+          "a.b[0]",
+          "two\nlines",
+          "tab\there",
+          "Żółć ماه 😀",
+          "x".repeat(3000));
 
   /** Returns names and values in turn, as a browser would send them with this button. */
   List<String> fill(Element form, Optional<Element> button) {
     List<Element> controls =
         form.select("input[name], select[name], textarea[name]").stream()
-            .filter(control -> !control.hasAttr("disabled") && !control.is("[type=file], [type=submit]"))
+            .filter(
+                control ->
+                    !control.hasAttr("disabled") && !control.is("[type=file], [type=submit]"))
             .toList();
     // Few odd values, or no form would ever be accepted.
     double odd = random.nextBoolean() ? 0 : 1.5 / Math.max(2, controls.size());
@@ -62,7 +93,9 @@ record RandomFormFiller(RandomGenerator random) {
   private Optional<String> choose(
       List<Element> options, String mark, boolean changes, double fillBlank) {
     Optional<Element> current =
-        options.stream().filter(option -> option.hasAttr(mark) && !option.val().isEmpty()).findFirst();
+        options.stream()
+            .filter(option -> option.hasAttr(mark) && !option.val().isEmpty())
+            .findFirst();
     boolean picks = changes || (current.isEmpty() && random.nextDouble() < fillBlank);
     return (picks && !options.isEmpty() ? Optional.of(any(options)) : current).map(Element::val);
   }

@@ -1,12 +1,12 @@
 package org.candour.deploy.http;
 
-import java.io.IOException;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.stream.Stream;
 
 /** The draft that a random walk edits, read and restored through the REST API. */
 final class WalkedDraft implements AutoCloseable {
@@ -57,7 +57,8 @@ final class WalkedDraft implements AutoCloseable {
 
   /** Returns the newest revision, and opens the draft again if a button set it aside. */
   private int newestRevision() {
-    JsonNode line = all().filter(each -> each.path("draft").asText().equals(id)).findFirst().orElseThrow();
+    JsonNode line =
+        all().filter(each -> each.path("draft").asText().equals(id)).findFirst().orElseThrow();
     if (line.path("state").asText().equals("open")) {
       return line.path("revision").asInt();
     }

@@ -184,6 +184,7 @@ record Audit(RequestContext request, RequestContext.OpenedCase opened, ReviewSta
                   .map(found -> found.state(review.type()))
                   .orElse(AuditView.CaseState.LEFT_OUT)));
       sampled
+          .filter(found -> !found.isBlind())
           .map(found -> text(found.answers(), ScrutinyRules.POINT_ID))
           .filter(point -> !point.isEmpty())
           .ifPresent(points::add);
