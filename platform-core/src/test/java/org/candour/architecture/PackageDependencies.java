@@ -20,6 +20,7 @@ final class PackageDependencies {
           "domain.body",
           "domain.quorum",
           "domain.form",
+          "domain.learning",
           "domain.journal",
           "domain.pathway",
           "domain.framework",
@@ -55,7 +56,8 @@ final class PackageDependencies {
     rooms.put("domain.body", Set.of("domain.criteria", "domain.tenancy"));
     rooms.put("domain.quorum", Set.of("domain.body"));
     rooms.put("domain.form", Set.of("domain.criteria"));
-    rooms.put("domain.journal", Set.of("domain.form", "domain.quorum"));
+    rooms.put("domain.learning", Set.of("domain.form"));
+    rooms.put("domain.journal", Set.of("domain.learning", "domain.quorum"));
     rooms.put("domain.pathway", Set.of("domain.journal"));
     rooms.put("domain.framework", Set.of("domain.pathway"));
     rooms.put("engine", Set.of("domain.framework"));
