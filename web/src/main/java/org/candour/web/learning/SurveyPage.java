@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import org.candour.application.learning.SurveyService;
 import org.candour.domain.form.Field;
 import org.candour.web.common.Page;
+import org.candour.web.common.PublicFrame;
 import org.candour.web.common.TemplateRenderer;
 import org.candour.web.form.ErrorSummary;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormAnswers;
 import org.candour.web.form.FormData;
 import org.candour.web.form.Question;
-import org.candour.web.publication.PublicSite;
 
 /**
  * View model of a course survey, for a person who is not signed in.
@@ -86,7 +86,7 @@ public record SurveyPage(
         "learning/survey.vm",
         Map.of(
             "frame",
-            new PublicSite.Frame((errors.isEmpty() ? "" : "Error: ") + heading, partnership, ""),
+            new PublicFrame((errors.isEmpty() ? "" : "Error: ") + heading, partnership, ""),
             "page",
             Page.plain(heading),
             "view",

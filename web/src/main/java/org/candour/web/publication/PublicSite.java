@@ -7,14 +7,12 @@ import org.candour.application.publication.PublicPageService;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.common.PublicFrame;
 import org.candour.web.common.TemplateRenderer;
 
 /** Chooses and renders what a visitor to a partnership's public page gets. */
 public record PublicSite(
     PublicPageService service, TemplateRenderer templates, String partnership) {
-
-  /** The frame of a public page. Without a partnership, its name and link are empty. */
-  public record Frame(String title, String partnership, String home) {}
 
   /** A page or a file. */
   sealed interface Reply {}
@@ -88,15 +86,15 @@ public record PublicSite(
     return page(
         404,
         "public-message.vm",
-        new Frame("Page not found", "", ""),
+        new PublicFrame("Page not found", "", ""),
         "Check that the web address is correct.");
   }
 
-  private static Frame frame(String title, PublicPageService.Site site) {
-    return new Frame(title, site.name(), PublicationUrls.site(site.partnership()));
+  private static PublicFrame frame(String title, PublicPageService.Site site) {
+    return new PublicFrame(title, site.name(), PublicationUrls.site(site.partnership()));
   }
 
-  private Html page(int status, String template, Frame frame, Object view) {
+  private Html page(int status, String template, PublicFrame frame, Object view) {
     return new Html(
         status, templates.render("publication/" + template, Map.of("frame", frame, "view", view)));
   }
