@@ -45,7 +45,16 @@ class JournalEntryResponseTest {
   @Test
   void has_all_its_parts_where_they_are_shown() {
     assertEquals(
-        Set.of("seed", "size", "concept", "from", "to", "population", "populationHash", "drawn"),
+        Set.of(
+            "seed",
+            "size",
+            "concept",
+            "from",
+            "to",
+            "population",
+            "populationHash",
+            "drawn",
+            "audit"),
         parts(WHOLE).keySet());
     assertEquals(3, parts(WHOLE).get("population"));
   }
@@ -53,7 +62,7 @@ class JournalEntryResponseTest {
   @Test
   void omits_withheld_numbers() {
     Map<String, Object> parts = parts(WHOLE.withholding(List.of("T-2")));
-    assertEquals(Set.of("seed", "concept", "from", "to", "drawn"), parts.keySet());
+    assertEquals(Set.of("seed", "concept", "from", "to", "drawn", "audit"), parts.keySet());
     assertEquals(List.of("T-2"), parts.get("drawn"));
   }
 }

@@ -89,7 +89,8 @@ class LearningPagesTest {
     return render(
         "form.vm",
         learning.caseView().caller(),
-        LearningFormPage.of(learning, form, "/", data, List.of()));
+        LearningFormPage.of(
+            learning, form, new LearningFormPage.Target("form", "review-1", ""), data, List.of()));
   }
 
   @Test

@@ -165,10 +165,6 @@ public class CaseLearningController {
         "learning/form.vm",
         CaseHeader.subpage(view, form.heading()).failing(!errors.isEmpty()),
         LearningFormPage.of(
-            learning,
-            form,
-            LearningUrls.form(view.caller(), view.reference(), review, name, item),
-            data,
-            errors));
+            learning, form, new LearningFormPage.Target(name, review, item), data, errors));
   }
 }

@@ -22,6 +22,7 @@ public record LearningFormPage(
     String heading,
     List<String> notes,
     String action,
+    Target target,
     String back,
     List<Control> controls,
     List<EarlierPanel> earlier,
@@ -29,6 +30,9 @@ public record LearningFormPage(
     boolean canSearchAgain,
     CommandOptionFields options,
     ErrorSummary errors) {
+  /** Which form it is, and what it edits. The item is empty for a new one. */
+  public record Target(String form, String review, String item) {}
+
   /** Either one question or one group of checkboxes. */
   public record Control(List<Question> question, List<CheckboxGroup> boxes) {
     static Control of(Field field, FormData form, List<FieldError> errors) {
@@ -47,7 +51,7 @@ public record LearningFormPage(
   static LearningFormPage of(
       CaseLearning learning,
       LearningForm form,
-      String action,
+      Target target,
       FormData data,
       List<FieldError> errors) {
     CaseView view = learning.caseView();
@@ -61,7 +65,9 @@ public record LearningFormPage(
         CaseHeader.of(view, "/learning"),
         form.heading(),
         form.notes(),
-        action,
+        LearningUrls.form(
+            view.caller(), view.reference(), target.review(), target.form(), target.item()),
+        target,
         LearningUrls.tab(view.caller(), view.reference()),
         form.controls(data, errors),
         earlier,

@@ -21,6 +21,7 @@ class AgendaFormTest {
             .reported(
                 new ReviewEvent.FactsRecorded(
                     Map.of(
+                        "incident-on", new Value.Moment(new OnDate(LocalDate.of(2026, 2, 23))),
                         "council-aware", new Value.Moment(new OnDate(LocalDate.of(2026, 2, 24))))))
             .view()
             .assessment()
