@@ -10,7 +10,7 @@ class AssurancePagesIT extends AbstractPageSweep {
   @Test
   void audit_grid_and_return_form() {
     BrowserUser user = signedIn("dudley", "Angela Dunn");
-    String audit = matter(user, "Multi-agency audit", "Neglect of teenagers") + "/audit";
+    String audit = matter(user, "multi-agency-audit", "Neglect of teenagers") + "/audit";
     check(audit);
 
     user.signInAs("Farah Aziz");
@@ -20,7 +20,7 @@ class AssurancePagesIT extends AbstractPageSweep {
   @Test
   void course() {
     BrowserUser user = signedIn("dudley", "Tessa Crane");
-    check(matter(user, "Multi-agency course", "Self-neglect and mental capacity") + "/learning");
+    check(matter(user, "multi-agency-course", "Self-neglect and mental capacity") + "/learning");
   }
 
   @Test
@@ -39,8 +39,7 @@ class AssurancePagesIT extends AbstractPageSweep {
   }
 
   private String matter(BrowserUser user, String register, String title) {
-    user.open("/business");
-    page.navigate(link(register));
+    user.open("/business/" + register);
     return link(title);
   }
 }

@@ -51,15 +51,14 @@ class StaleFormsIT extends AbstractHttpTestCase {
             .body()
             .replaceFirst("(?s).*?\"id\":\"([^\"]+)\".*", "$1");
     String audit =
-        last(
-            done(
-                    unit,
-                    MK + "/matters/section-11-audit",
-                    "{'answers': {'title': 'Invented', 'assessments-due': '"
-                        + LocalDate.now(LONDON).plusDays(9)
-                        + "'}}")
-                .header("Location")
-                .orElseThrow());
+        done(
+                unit,
+                MK + "/matters/section-11-audit",
+                "{'answers': {'title': 'Invented', 'assessments-due': '"
+                    + LocalDate.now(LONDON).plusDays(9)
+                    + "'}}")
+            .body()
+            .replaceFirst("(?s).*?\"reference\":\"([^\"]+)\".*", "$1");
 
     assertKept(
         "/p/mk-together/organisations/details?organisation=" + organisation,
