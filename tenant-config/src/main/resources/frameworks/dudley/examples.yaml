@@ -907,7 +907,7 @@ examples:
       - { when: { do: executive-oversight }, then: { refused: [DU-I-06] } }
       - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members], without: actions }, then: { refused: [DU-I-06] } }
       - { when: { decide: actions-agreed, option: agreed, by: partnership-chair }, then: { refused: [DU-G-09] } }
-      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { steps: { executive-oversight: open, sab-sign-off: open, actions-monitored: open }, tells: { executive-oversight: [DSPP Executive], actions-monitored: [Dudley Safeguarding Adults Board] } } }
+      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { steps: { executive-oversight: open, sab-sign-off: open, actions-monitored: open }, tells: { executive-oversight: [DSPP Executive], actions-monitored: [Dudley Safeguarding Adults Board, Learning and Improvement Sub Group] } } }
       - { when: { by: sar-panel/members, do: actions-monitored }, then: { refused: [DU-N-01] } }
       - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }, then: { refused: [DU-G-02] } }
 
@@ -980,7 +980,7 @@ examples:
 
   published-and-taught:
     name: The target is seven months for publication and nine for the learning event
-    rules: [DU-H-20, DU-H-21, DU-A-08]
+    rules: [DU-H-20, DU-H-21, DU-A-08, DU-N-05]
     from: signed-off
     given: [{ do: shared-with-family }, { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }]
     rows:
@@ -1072,11 +1072,12 @@ examples:
 
   audit-reported:
     name: The report goes to the sub group and the agencies
-    rules: [DU-N-04, DU-T-11]
+    rules: [DU-N-04, DU-N-05, DU-T-11]
     from: audit-opened
     given: [{ at: 2026-05-11, reach: audit-report }]
     rows:
-      - { when: { do: audit-report }, then: { steps: { ratified-for-a-child: open, plan-agreed: open }, tells: { audit-report: [Quality Assurance and Performance Sub Group, the agencies that contributed] } } }
+      - { when: { do: audit-report }, then: { steps: { ratified-for-a-child: open, plan-agreed: open }, tells: { audit-report: [Quality Assurance and Performance Sub Group, each involved agency] } } }
+      - { when: { do: audit-report, without: audit-report-document }, then: { refused: [DU-T-11] } }
       - { when: { do: audit-report, answers: { parts-there: no } }, then: { refused: [DU-T-11] } }
       - { when: { do: audit-report, without: parts-there }, then: { refused: [DU-T-11] } }
 
@@ -1152,7 +1153,7 @@ examples:
 
   audit-plan-followed:
     name: The leads report on the plan to the sub group's chair and to the group or board that ratified the findings
-    rules: [DU-N-02, DU-N-03, DU-B-03]
+    rules: [DU-N-02, DU-N-03, DU-N-05, DU-B-03]
     from: reported-on-a-child
     given: [{ decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }]
     rows:
@@ -1370,19 +1371,35 @@ examples:
       - { when: { add: urgent concern }, then: { steps: { concerns: open }, due: { DU-T-09: 2026-03-02 } } }
 
   several-subjects-event:
-    name: The learning event records what it concluded
-    rules: [DU-T-10]
+    name: The report follows the learning event
+    rules: [DU-T-10, DU-T-11]
     from: several-subjects
     rows:
       - { when: { do: learning-event }, then: { steps: { audit-report: open } } }
-      - { when: { do: learning-event, without: event-conclusions }, then: { refused: [DU-T-10] } }
+      - { when: { do: audit-report }, then: { refused: [DU-T-11] } }
+
+  several-subjects-readers:
+    name: The sub group and the agencies that were asked can read the report
+    rules: [DU-N-04]
+    from: several-subjects
+    given: [{ do: learning-event }]
+    when: { do: audit-report }
+    then: { sees: { multi-agency-audit-report: [quality-assurance-group/members, housing, education, childrens-group/members] }, opens for: [quality-assurance-group/members, housing, education, childrens-group/members], closed to: [probation, dspp-executive/members] }
+
+  several-subjects-executive:
+    name: The Business Manager is prompted to send the report to the Executive once it is ratified
+    rules: [DU-N-04]
+    from: several-subjects-readers
+    given: [{ decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }]
+    then: { steps: { executive-told: open }, tells: { executive-told: [DSPP Executive] } }
 
   several-subjects-report:
     name: One report, with findings and a proposed plan, is ratified once
-    rules: [DU-T-11]
+    rules: [DU-T-10, DU-T-11]
     from: several-subjects
     given: [{ do: learning-event }]
     rows:
       - { when: { do: audit-report }, then: { steps: { ratified-for-a-child: open, ratified-for-an-adult: not asked, plan-agreed: open } } }
+      - { when: { do: audit-report, without: event-conclusions }, then: { refused: [DU-T-10] } }
       - { when: { do: audit-report, without: main-findings }, then: { refused: [DU-T-11] } }
       - { when: { do: audit-report, without: audit-report-document }, then: { refused: [DU-T-11] } }

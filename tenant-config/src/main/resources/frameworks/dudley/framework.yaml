@@ -766,6 +766,7 @@ reviews:
         set by case: The framework does not set a deadline.
       family-shown-report: { duty: Report shown to the family, task: Show the report to the family, done: Report shown to the family, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
       family-told-date: { duty: Family told the publication date, task: Tell the family the publication date, done: Family told the publication date, who: business-manager, after: [practice-report], rule: DU-S-02, for each: family member }
+      reported: { duty: Review reported to the Learning and Improvement Sub Group, task: Report the review to the Learning and Improvement Sub Group, done: Review reported to the Learning and Improvement Sub Group, who: business-manager, after: [practice-report], rule: DU-N-05, tells: learning-group, any number of times: yes, set by case: The framework does not set a deadline. }
       action-plan: { duty: Action plan agreed, task: Agree the action plan, done: Action plan agreed, who: business-manager, after: [practice-report], rule: DU-Q-02, makes: actions, answers: { agreed: Agreed, none-needed: No actions are needed } }
       progress-reported: { duty: Progress on actions reported, task: Report progress on the actions, done: Progress on actions reported, who: business-manager, after: [{ action-plan: agreed }], rule: DU-Q-02, reports on actions: yes, tells: learning-group, limits: [{ every: 3 months, of: action-plan }] }
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
@@ -1514,7 +1515,7 @@ reviews:
         cites: Framework, Process
         level: remind
         assumed: The SAR Panel reports progress on the actions to the Board. Progress is reported every three months until the plan is finished.
-        tells: adults-board
+        tells: [adults-board, learning-group]
         reports on actions: yes
         limits: [{ every: 3 months, of: actions-agreed }]
       impact-checked: { duty: Impact of actions checked, task: Check the impact of a completed action, done: Impact of actions checked, who: business-manager, rule: DU-O-11, for each: completed action, check after: 6 months, even when closed: yes, set by case: Each check has its own date. }
@@ -1755,8 +1756,9 @@ reviews:
         cites: Framework, Feedback and Reporting
         level: refuse
         also carries: [DU-N-04]
-        tells: [quality-assurance-group, the agencies that contributed]
+        tells: [quality-assurance-group, each involved agency]
         asks:
+          audit-report-document: { name: Audit report, takes: document, newly required: yes, rule: DU-T-11, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
           good-practice-found: { rule: DU-O-05, newly required: yes }
           parts-there: { name: "Does the report include findings, recommendations and a proposed action plan?", takes: yes or no, personal: no, must be: yes, rule: DU-T-11 }
         set by case: The framework does not set a deadline.
@@ -1931,9 +1933,7 @@ reviews:
         says: The learning event considers the findings of the audit.
         cites: Framework, Learning Event
         level: refuse
-        asks:
-          event-attendance: { name: Which agencies attended?, takes: text, rule: DU-T-10 }
-          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: DU-T-10 }
+        makes: learning event
       audit-report:
         duty: Audit report sent to the sub group and the agencies
         task: Write and send the audit report
@@ -1948,6 +1948,7 @@ reviews:
         asks:
           audit-report-document: { name: Audit report, takes: document, rule: DU-T-11, template: [Scope and method, Findings, Good practice, Recommendations, Proposed action plan] }
           main-findings: { name: What are the main findings?, takes: text, rule: DU-T-11 }
+          event-conclusions: { name: What did the learning event conclude from the findings?, takes: text, rule: DU-T-10 }
           good-practice-found: { rule: DU-O-05 }
       practice-acknowledged:
         duty: Good practice acknowledged
@@ -2101,7 +2102,7 @@ reviews:
         rule: DU-P-05
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: DU-P-05 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: DU-P-05 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -2290,6 +2291,18 @@ papers:
     drawn from: draft-report
     draft until: publication
     seen by: [{ who: sar-panel }, { who: business-manager }, { who: sar-reviewer }, { who: partnership-chair }, { who: sar-committee, after: final-draft }, { who: adults-board, after: committee-considers }, { who: dspp-executive, after: actions-agreed }]
+  multi-agency-audit-report:
+    name: Report of the multi-agency audit
+    review: multi-agency-audit
+    rule: DU-N-04
+    drawn from: audit-report
+    seen by: [{ who: business-manager }, { who: quality-assurance-chair }, { who: quality-assurance-group }, { who: each involved agency, after: audit-report }, { who: childrens-group, after: audit-report }, { who: adults-board, after: audit-report }, { who: dspp-executive, after: executive-told }]
+  case-file-audit-report:
+    name: Report of the case file audit
+    review: case-file-audit
+    rule: DU-N-04
+    drawn from: audit-report
+    seen by: [{ who: business-manager }, { who: quality-assurance-chair }, { who: quality-assurance-group }, { who: each involved agency, after: audit-report }, { who: childrens-group, after: audit-report }, { who: adults-board, after: audit-report }, { who: dspp-executive, after: executive-told }]
 
 learning:
   rule: DU-O-09
@@ -2359,8 +2372,9 @@ rules:
     says: The audit report goes to the Quality Assurance and Performance Sub Group, the contributing agencies and the partnership.
     cites: Framework, Feedback and Reporting
     level: remind
+    assumed: The sub group, the agencies and the group or board that ratifies the findings read the report in the service. Members of the Executive cannot open the audit, so the Business Manager sends them the ratified report.
   - rule: DU-N-05
-    says: The impact of case reviews and their action plans is reported to the Learning and Improvement Sub Group.
+    says: Case reviews and their action plans are reported to the Learning and Improvement Sub Group, audits and their plans to the Quality Assurance and Performance Sub Group, and the evaluation of training to the Learning and Development Co-ordinator.
     cites: Framework, Measuring Impact and Outcomes
     level: remind
   - rule: DU-G-01

@@ -1528,7 +1528,7 @@ reviews:
         rule: NA-C-30
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: NA-C-30 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: NA-C-30 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -1638,6 +1638,7 @@ reviews:
       by: partnership-manager
       asks:
         course-held-on: { name: Last day of the course, takes: date, personal: no, rule: KE-O-03 }
+        survey-on: { name: When should the survey be sent?, hint: "Three months after the course is usual. Leave this empty to send it yourself.", takes: date, personal: no }
     steps:
       participants-survey:
         duty: Survey of participants
@@ -1646,6 +1647,7 @@ reviews:
         who: partnership-manager
         rule: KE-O-03
         makes: survey of participants
+        by: { answer: survey-on }
       managers-survey:
         duty: Survey of participants' managers
         task: Survey the participants' managers

@@ -2459,6 +2459,19 @@ examples:
       - { when: { decide: next-step, option: escalate }, then: { steps: { escalation: open } } }
       - { when: { decide: next-step, option: close }, then: { steps: { escalation: not asked } } }
 
+  data-set-returned:
+    name: Each agency returns its figures for the quarter, and the Assurance Group considers them
+    rules: [MK-Q-10]
+    review: partnership-data-set
+    given:
+      - { at: 2026-04-02, by: assurance/health, refer: partnership-data-set, answers: { quarter-ended-on: 2026-03-31, figures-due: 2026-04-30 } }
+      - { involve: [probation] }
+      - { do: figures-requested }
+    rows:
+      - { then: { steps: { figures: open }, due: { MK-Q-10: 2026-04-30 } } }
+      - { when: { by: probation, do: figures, answers: { child-concerns: 12, adult-concerns: none } }, then: { steps: { figures: met, figures-considered: open } } }
+      - { when: { by: probation, do: figures, without: child-concerns }, then: { refused: [MK-Q-10] } }
+
   delivery-risk-opened:
     name: The Delivery Group's register says whether a risk is an emerging vulnerability
     rules: [MK-Q-15, MK-U-12]

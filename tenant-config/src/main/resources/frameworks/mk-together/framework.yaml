@@ -2961,10 +2961,10 @@ reviews:
     name: Assurance risk
     concept: risk
     rule: MK-Q-10
-    says: The Assurance Group develops and monitors a risk register.
+    says: The Assurance Group develops and monitors a partnership data set and a risk register.
     cites: Handbook, Assurance terms of reference
     level: refuse
-    assumed: The handbook gives no scale. Likelihood and impact are each scored from 1 to 5 and multiplied. The group's chair decides whether to escalate a risk to the partnership.
+    assumed: The handbook gives no scale. Likelihood and impact are each scored from 1 to 5 and multiplied. The group's chair decides whether to escalate a risk to the partnership. The handbook does not list the data set's measures, so four are suggested, which agencies return for each quarter.
     matter: yes
     reference prefix: RISK
     register: Assurance risk register
@@ -3021,6 +3021,50 @@ reviews:
           close: { name: Close it, closes: yes }
         if they disagree: not set
         asks: { risk-direction: { name: The partnership's direction, takes: text, rule: MK-Q-10 } }
+
+  partnership-data-set:
+    name: Quarterly data set
+    concept: report
+    rule: MK-Q-10
+    matter: yes
+    reference prefix: DATA
+    register: Partnership data set
+    columns: [quarter-ended-on, figures-due]
+    next agenda: [figures-considered]
+    referral:
+      rule: MK-Q-10
+      by: assurance
+      asks:
+        quarter-ended-on: { name: Last day of the quarter, takes: date, personal: no, rule: MK-Q-10 }
+        figures-due: { name: Figures due, takes: date, personal: no, rule: MK-Q-10 }
+    steps:
+      figures-requested: { duty: Figures requested from the agencies, task: Request the quarter's figures, done: Figures requested, who: mk-together-team, requests: figures, rule: MK-Q-10 }
+      figures:
+        duty: Figures returned
+        task: Send your agency's figures for the quarter
+        done: Figures received
+        who: each involved agency
+        phase: Agency returns
+        after: [figures-requested]
+        needed until: figures-considered
+        rule: MK-Q-10
+        by: { answer: figures-due }
+        asks:
+          child-concerns: { name: "How many safeguarding referrals did your agency make about children?", takes: number, or none: Not held by this agency, rule: MK-Q-10 }
+          adult-concerns: { name: "How many safeguarding concerns did your agency raise about adults?", takes: number, or none: Not held by this agency, rule: MK-Q-10 }
+          escalations: { name: "How many professional disagreements did your agency escalate?", takes: number, or none: Not held by this agency, rule: MK-Q-10 }
+          staff-trained: { name: "What percentage of staff are up to date with safeguarding training?", takes: number, or none: Not held by this agency, rule: MK-Q-10 }
+          figures-explained: { name: What explains any change since the last quarter?, hint: Do not name anyone., takes: text }
+      figures-considered:
+        decision: Figures for the quarter
+        task: Consider the quarter's figures
+        done: Figures considered
+        who: assurance
+        after: [figures-requested]
+        rule: MK-Q-10
+        options: { noted: Noted, repeat: { name: Ask the agencies again, reopens: figures } }
+        if they disagree: not set
+        asks: { figures-conclusions: { name: What do the figures show about practice?, takes: text, for: noted, rule: MK-Q-10 } }
 
   delivery-risk:
     name: Delivery risk
@@ -3385,9 +3429,7 @@ reviews:
         who: mk-together-team
         after: [sent]
         rule: MK-T-01
-        asks:
-          event-attendance: { name: Which agencies attended?, takes: text, rule: MK-T-01 }
-          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: MK-T-01 }
+        makes: learning event
       audit-report:
         duty: Audit report written
         task: Write the audit report
@@ -3489,7 +3531,7 @@ reviews:
         rule: MK-Q-09
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: MK-Q-09 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-Q-09 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -3527,7 +3569,7 @@ reviews:
         rule: MK-Q-12
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: MK-Q-12 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-Q-12 }
       assurance-given:
         decision: Assurance Group's view on the update
         task: Consider the update
@@ -3565,7 +3607,7 @@ reviews:
         rule: MK-Q-12
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: MK-Q-12 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-Q-12 }
       assurance-given:
         decision: Assurance Group's view on the update
         task: Consider the update
@@ -3603,7 +3645,7 @@ reviews:
         rule: MK-Q-13
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: MK-Q-13 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-Q-13 }
       assurance-given:
         decision: Assurance Group's view on the update
         task: Consider the update
@@ -3639,7 +3681,7 @@ reviews:
         rule: MK-Q-14
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: MK-Q-14 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-Q-14 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -3684,7 +3726,7 @@ reviews:
         rule: MK-U-03
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: MK-U-03 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-U-03 }
       scrutinised:
         decision: Scrutineer's check of the report
         task: Check the report for inaccuracies
@@ -3773,7 +3815,7 @@ reviews:
         rule: MK-N-10
         set by case: The handbook does not set a deadline.
         asks:
-          period-report: { name: Report, takes: document, rule: MK-N-10 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-N-10 }
       received:
         decision: Response to the highlight report
         task: Receive the highlight report
@@ -3815,7 +3857,7 @@ reviews:
         rule: MK-N-10
         set by case: The handbook does not set a deadline.
         asks:
-          period-report: { name: Report, takes: document, rule: MK-N-10 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-N-10 }
       received:
         decision: Response to the highlight report
         task: Receive the highlight report
@@ -3857,7 +3899,7 @@ reviews:
         rule: MK-N-10
         set by case: The handbook does not set a deadline.
         asks:
-          period-report: { name: Report, takes: document, rule: MK-N-10 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-N-10 }
       received:
         decision: Response to the highlight report
         task: Receive the highlight report
@@ -3899,7 +3941,7 @@ reviews:
         rule: MK-N-10
         set by case: The handbook does not set a deadline.
         asks:
-          period-report: { name: Report, takes: document, rule: MK-N-10 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: MK-N-10 }
       received:
         decision: Response to the highlight report
         task: Receive the highlight report
@@ -4055,6 +4097,7 @@ reviews:
       by: mk-together-team
       asks:
         course-held-on: { name: Last day of the course, takes: date, personal: no, rule: MK-O-07 }
+        survey-on: { name: When should the survey be sent?, hint: "Three months after the course is usual. Leave this empty to send it yourself.", takes: date, personal: no }
     steps:
       participants-survey:
         duty: Survey of participants
@@ -4063,6 +4106,7 @@ reviews:
         who: mk-together-team
         rule: MK-O-07
         makes: survey of participants
+        by: { answer: survey-on }
       managers-survey:
         duty: Survey of participants' managers
         task: Survey the participants' managers
@@ -4083,6 +4127,11 @@ reviews:
     referral: { rule: MK-A-05 }
 
 papers:
+  quarterly-figures:
+    name: Agencies' figures for the quarter
+    review: partnership-data-set
+    rule: MK-Q-10
+    drawn from: [referral, figures]
   child-chronology: { name: Multi-agency chronology, review: child-rapid-review, rule: MK-L-01, says: The MK Together Team collects and collates the information for every review., cites: "Thresholds, Role of the MK Together Team", level: inform, drawn from: agency-information, entries of: chronology, in order of: day }
   adult-chronology: { name: Multi-agency chronology, review: adult-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }
   death-chronology: { name: Multi-agency chronology, review: domestic-homicide-rapid-review, rule: MK-L-01, drawn from: agency-information, entries of: chronology, in order of: day }

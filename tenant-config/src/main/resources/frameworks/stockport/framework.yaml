@@ -1151,7 +1151,7 @@ reviews:
         rule: NA-C-30
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: NA-C-30 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: NA-C-30 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -1279,9 +1279,7 @@ reviews:
         who: performance-manager
         after: [sent]
         rule: ST-T-01
-        asks:
-          event-attendance: { name: Which agencies attended?, takes: text, rule: ST-T-01 }
-          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: ST-T-01 }
+        makes: learning event
       audit-report:
         duty: Audit report written
         task: Write the audit report
@@ -1336,6 +1334,7 @@ reviews:
       by: head-of-safeguarding
       asks:
         course-held-on: { name: Last day of the course, takes: date, personal: no, rule: ST-O-02 }
+        survey-on: { name: When should the survey be sent?, hint: "Three months after the course is usual. Leave this empty to send it yourself.", takes: date, personal: no }
     steps:
       participants-survey:
         duty: Survey of participants
@@ -1344,6 +1343,7 @@ reviews:
         who: head-of-safeguarding
         rule: ST-O-02
         makes: survey of participants
+        by: { answer: survey-on }
       managers-survey:
         duty: Survey of participants' managers
         task: Survey the participants' managers

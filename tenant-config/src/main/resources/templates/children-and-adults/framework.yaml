@@ -1142,7 +1142,7 @@ reviews:
         rule: NA-C-30
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: NA-C-30 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: NA-C-30 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -1207,7 +1207,7 @@ reviews:
         rule: NA-A-11
         by: { answer: report-due }
         asks:
-          period-report: { name: Report, takes: document, rule: NA-A-11 }
+          period-report: { name: Report, hint: An uploaded report is not checked for empty sections. Check that it has every required section., takes: document, rule: NA-A-11 }
       approval:
         decision: Approval of the report
         task: Approve the report
@@ -1320,9 +1320,7 @@ reviews:
         who: business-manager
         after: [sent]
         rule: NA-C-31
-        asks:
-          event-attendance: { name: Which agencies attended?, takes: text, rule: NA-C-31 }
-          event-conclusions: { name: What did the event conclude from the findings?, takes: text, rule: NA-C-31 }
+        makes: learning event
       audit-report:
         duty: Audit report written
         task: Write the audit report
@@ -1426,6 +1424,7 @@ reviews:
       by: business-manager
       asks:
         course-held-on: { name: Last day of the course, takes: date, personal: no, rule: NA-C-31 }
+        survey-on: { name: When should the survey be sent?, hint: "Three months after the course is usual. Leave this empty to send it yourself.", takes: date, personal: no }
     steps:
       participants-survey:
         duty: Survey of participants
@@ -1434,6 +1433,7 @@ reviews:
         who: business-manager
         rule: NA-C-31
         makes: survey of participants
+        by: { answer: survey-on }
       managers-survey:
         duty: Survey of participants' managers
         task: Survey the participants' managers

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.cases.LearningProjector;
 import org.candour.application.journal.ProgressProjector;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
@@ -18,6 +19,7 @@ import org.candour.application.summary.SummaryProjector;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
 
 /** Backfills case projections from the journals, in small batches of one transaction each. */
 record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource clock) {
@@ -70,8 +72,8 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
   }
 
   /**
-   * Projects the progress of cases that an earlier release opened or changed, and returns the
-   * number of cases.
+   * Projects the progress and recommendations of cases that an earlier release opened or changed,
+   * and returns the number of cases.
    */
   int backfillProgress(PartnershipId partnership) {
     int done = 0;
@@ -96,8 +98,10 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
     List<StoredCase> cases = data.storedCases(rows);
     for (int i = 0; i < rows.size(); i++) {
       if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
-        new ProgressProjector(Engine.assess(cases.get(i).caseFile(), now, now))
-            .write(tx, partnership, rows.get(i));
+        Assessment assessment = Engine.assess(cases.get(i).caseFile(), now, now);
+        new ProgressProjector(assessment).write(tx, partnership, rows.get(i));
+        LearningProjector.backfill(
+            tx, partnership, rows.get(i).id(), cases.get(i).caseFile().journal(), assessment);
       }
     }
     return rows;

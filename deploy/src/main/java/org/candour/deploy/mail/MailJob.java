@@ -92,6 +92,7 @@ public class MailJob implements Job {
     try {
       casework.reminders().enqueue(partnership);
       casework.mail().updateInvitations(partnership);
+      casework.learning().sendDueSurveys(partnership);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Queueing reminders failed for " + partnership);
     }

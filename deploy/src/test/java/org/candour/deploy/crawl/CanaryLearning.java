@@ -1,9 +1,12 @@
 package org.candour.deploy.crawl;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.crawl.Role.DECIDER;
 import static org.candour.deploy.crawl.Role.UNIT;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import org.candour.deploy.launch.DatabaseClient;
+import org.candour.engine.learning.Course;
 
 /** Stores a finding, a learning event, a bulletin and the participants of a course. */
 record CanaryLearning(CanaryCase subject) {
@@ -58,6 +61,22 @@ record CanaryLearning(CanaryCase subject) {
     onCase(
         subject.api() + "/cases/" + reference,
         "'add-participants', 'list': '$PARTICIPANT, participant@example.org'");
+  }
+
+  /** Gives the newest course five replies. They are inserted, because links are only emailed. */
+  void surveyComment(DatabaseClient database) {
+    String insert =
+        "insert into candour.%s select partnership, id, 'review-1', 'PARTICIPANTS', %s"
+            + " from candour.review_case where partnership = '%s' and kind = 'multi-agency-course'"
+            + " order by id desc limit 1;";
+    String partnership = subject.id("partnership");
+    StringBuilder statements = new StringBuilder();
+    for (int recipient = 1; recipient <= Course.MIN_REPLIES; recipient++) {
+      statements.append(String.format(insert, "survey_reply", recipient, partnership));
+    }
+    String comment = "'comment', 'example', '" + subject.text(Canary.SURVEY_COMMENT) + "'";
+    statements.append(String.format(insert, "survey_answer", comment, partnership));
+    assertThat(database.query(statements + "select row_count()")).isEqualTo("1");
   }
 
   /** The decider sits on the group that sends it. It must not reach the public page. */

@@ -83,6 +83,7 @@ class ConfidentialityIT {
   @Test
   void in_mk_together() {
     CanaryCase mk = scenarios.mkTogether();
+    new CanaryLearning(mk).surveyComment(new DatabaseClient(service.home()));
     crawl(mk, mk.roles().toArray(Role[]::new));
     assertThat(List.of(Canary.SUBJECT_NAME, Canary.RELATIVE_NAME, Canary.MEETING_VENUE))
         .as("on the front sheet")

@@ -2,6 +2,13 @@ package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -9,8 +16,12 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.candour.api.json.JsonSerialisation;
 import org.candour.application.Casework;
+import org.candour.application.audittrail.CaseExportService;
+import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
@@ -29,11 +40,14 @@ import org.candour.application.store.Store;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.deploy.database.DatabaseLogin;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
+import org.candour.proof.SigningKey;
+import org.candour.proof.TreeHeadDirectory;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -51,6 +65,7 @@ public final class LearningFixture implements AutoCloseable {
   private final DemoDocuments documents;
   private final DemoSeeder seeder;
   private final MailOutbox outbox;
+  private final CaseExportService exports;
   private Instant now = Instant.parse("2026-06-10T09:00:00Z");
 
   public LearningFixture() throws Exception {
@@ -64,6 +79,16 @@ public final class LearningFixture implements AutoCloseable {
     publicPage = new PublicPageService(store, cache, clock, storage);
     files = new BulletinFiles(store, cache, clock, storage);
     outbox = new MailOutbox(store, cache, clock);
+    exports =
+        new CaseExportService(
+            store,
+            cache,
+            clock,
+            new TreeHeadSigner(
+                store,
+                SigningKey.generate(),
+                new TreeHeadDirectory(installation.home().folder("heads")),
+                clock));
     documents =
         new DemoDocumentGenerator(
             new AttachmentService(store, cache, clock, storage),
@@ -145,6 +170,35 @@ public final class LearningFixture implements AutoCloseable {
         """
                 .formatted(name)
             + lines);
+  }
+
+  /** Returns the summary in this user's export of a case. */
+  String exportSummary(TenantUser user, String reference) throws IOException {
+    byte[] file = exports.ofCase(user, reference).orElseThrow().content().array();
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(file))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        if (entry.getName().equals("summary.txt")) {
+          return new String(zip.readAllBytes(), StandardCharsets.UTF_8);
+        }
+      }
+    }
+    throw new AssertionError("The export has no summary");
+  }
+
+  /** Leaves a case as the previous release stored it, without progress or findings. */
+  void forgetProjections(String reference) throws SQLException {
+    DatabaseLogin owner = installation.database().owner();
+    try (Connection connection =
+        DriverManager.getConnection(owner.url(), owner.user(), owner.password())) {
+      for (String rows : List.of("finding where case_id", "review_progress where subject")) {
+        try (PreparedStatement delete =
+            connection.prepareStatement(
+                "delete from " + rows + " in (select id from review_case where reference = ?)")) {
+          delete.setString(1, reference);
+          delete.executeUpdate();
+        }
+      }
+    }
   }
 
   public LocalDate today() {

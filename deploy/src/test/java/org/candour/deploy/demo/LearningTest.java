@@ -12,18 +12,21 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.Casework;
+import org.candour.application.command.ActionCommand;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.LearningCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.SharingCommand;
 import org.candour.application.command.TenantUser;
@@ -611,6 +614,111 @@ class LearningTest {
     assertThat(refusal(execute(TRAINER, reference, remove))).contains("business unit");
     done(execute(MANAGER, reference, remove));
     assertThat(survey(reference, 0).questions().get(2).comments()).hasSize(14);
+  }
+
+  /** Runs the job twice, and returns the survey emails to this domain. */
+  private static List<RenderedMail> sentUnasked(TenantUser anyone, String domain) {
+    casework.learning().sendDueSurveys(anyone.partnership());
+    casework.learning().sendDueSurveys(anyone.partnership());
+    return fixture.emails(anyone).stream().filter(mail -> mail.address().endsWith(domain)).toList();
+  }
+
+  private static void setTrainersEmail(Optional<String> email) {
+    done(
+        casework
+            .people()
+            .execute(
+                MANAGER,
+                new PersonCommand.NamePerson(TRAINER.person(), "Tessa Crane", email),
+                CommandOptions.now()));
+  }
+
+  private static void addSixParticipants(TenantUser user, String reference, String domain) {
+    String list =
+        IntStream.range(0, 6)
+            .mapToObj(i -> "Person %d, p%d@%s, boss@%s\n".formatted(i, i, domain, domain))
+            .collect(Collectors.joining());
+    done(execute(user, reference, new LearningCommand.AddParticipants(REVIEW, list)));
+  }
+
+  @Test
+  void a_survey_and_one_reminder_go_out_unasked_and_its_owner_gets_the_results() throws Exception {
+    String domain = "unasked.example.org";
+    LocalDate held = fixture.today().minusMonths(2);
+    String reference =
+        fixture.run(
+            TRAINER,
+            "- { matter: multi-agency-course, answers: { title: Neglect, course-completed-on: '%s' } }"
+                .formatted(held));
+    addSixParticipants(TRAINER, reference, domain);
+    fixture.pass(Duration.ofDays(ChronoUnit.DAYS.between(fixture.today(), held.plusMonths(3)) - 1));
+    assertThat(sentUnasked(MANAGER, domain)).isEmpty();
+
+    fixture.pass(Duration.ofDays(1));
+    List<RenderedMail> sent = sentUnasked(MANAGER, domain);
+    assertThat(sent).hasSize(6);
+    assertThat(survey(reference, 0).step().isDone()).isTrue();
+    sent.subList(0, 4).forEach(mail -> reply(mail.joinPath().orElseThrow(), REPLY));
+    assertThat(fixture.exportSummary(TRAINER, reference))
+        .contains("Replies: 4")
+        .doesNotContain("It helped.");
+    setTrainersEmail(Optional.of("tessa-crane@example.org"));
+    reply(sent.get(4).joinPath().orElseThrow(), REPLY);
+    List<RenderedMail> afterFifthReply = fixture.emails(MANAGER);
+    setTrainersEmail(Optional.empty());
+    assertThat(fixture.exportSummary(TRAINER, reference)).contains("Yes, a lot: 5", "It helped.");
+    assertThat(afterFifthReply)
+        .filteredOn(mail -> mail.address().equals("tessa-crane@example.org"))
+        .anyMatch(
+            mail -> mail.items().toString().contains("results of the survey of participants"));
+
+    fixture.pass(Duration.ofDays(1));
+    assertThat(sentUnasked(MANAGER, domain))
+        .extracting(RenderedMail::address)
+        .containsExactly("boss@" + domain);
+    fixture.pass(Duration.ofDays(13));
+    assertThat(sentUnasked(MANAGER, domain))
+        .extracting(RenderedMail::address)
+        .containsExactly(sent.get(5).address());
+    fixture.pass(Duration.ofDays(14));
+    assertThat(sentUnasked(MANAGER, domain))
+        .extracting(RenderedMail::address)
+        .containsExactly("boss@" + domain);
+    assertThat(sentUnasked(MANAGER, domain)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"', survey-on: T+0', 6", "'', 0"})
+  void an_organiser_chooses_the_day_if_the_policy_sets_none(String date, int emails) {
+    String domain = "chosen" + emails + ".example.org";
+    String reference =
+        fixture.run(
+            MK_MANAGER,
+            "- { matter: multi-agency-course, answers: { title: Neglect, course-held-on: P3M%s } }"
+                .formatted(date.replace("T+0", "'" + fixture.today() + "'")));
+    addSixParticipants(MK_MANAGER, reference, domain);
+
+    assertThat(sentUnasked(MK_MANAGER, domain)).hasSize(emails);
+  }
+
+  @Test
+  void an_upgrade_finds_earlier_recommendations_that_have_no_action() throws Exception {
+    String reference = fixture.referChild(MANAGER, "Noor Hazel", "");
+    onCase(
+        reference,
+        new ActionCommand.AgreeActions(
+            REVIEW,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("Book interpreters early."),
+            List.of(),
+            Optional.empty()));
+    fixture.forgetProjections(reference);
+    assertThat(search(MANAGER, "", "interpreters")).isEmpty();
+
+    casework.partnerships().backfillCaseProjections(MANAGER.partnership());
+
+    assertThat(search(MANAGER, "", "interpreters")).hasSize(1);
   }
 
   @Test

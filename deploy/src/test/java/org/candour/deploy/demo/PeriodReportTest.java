@@ -154,6 +154,8 @@ class PeriodReportTest {
             "[Review 1\nSafeguarding Adult Review, June 2019, Concerns were not shared.]",
             "[Review 2, Discretionary Safeguarding Adult Review, January 2020]",
             "[Review 1, Agree a protocol.");
+    assertThat(page(view(DUDLEY, new ReportKey("partnership-annual-report", "2019-04"))))
+        .contains("imported reviews has not been searched for names");
   }
 
   @Test

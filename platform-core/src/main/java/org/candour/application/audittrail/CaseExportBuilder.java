@@ -18,10 +18,12 @@ import org.candour.application.store.Store;
 import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredFramework;
+import org.candour.application.store.learning.SurveyRepository;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.proof.AuditEntryRow;
 import org.candour.proof.AuditValueRow;
@@ -85,8 +87,17 @@ record CaseExportBuilder(
         .addJournals(entries, values(places))
         .addSignedHead(head, placed(tree, leaves), tx.repository(TreeHeadRepository.class).keys(p))
         .put("READ-ME.txt", ExportReadMe.text(view.reference(), decision.isPresent()))
-        .put("summary.txt", new ExportSummary(view, shown, decision, facts(shown), now).text())
+        .put(
+            "summary.txt",
+            new ExportSummary(view, shown, decision, facts(shown), now).text() + surveys())
         .zip(key);
+  }
+
+  private String surveys() {
+    return decision.isPresent()
+        ? ""
+        : new SurveyExport(p, tx.repository(SurveyRepository.class), view, LondonTime.dayOf(now))
+            .text();
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.request.CommandContext;
+import org.candour.application.store.Store;
 import org.candour.application.store.learning.FindingRow;
 import org.candour.application.store.learning.LearningRepository;
 import org.candour.domain.journal.ActionPlanEvent;
@@ -12,12 +13,28 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.learning.ReviewFinding;
 
 /** Keeps a case's rows in the projections of findings, bulletins and learning events up to date. */
-final class LearningProjector implements CaseListener {
+public final class LearningProjector implements CaseListener {
+  /** Projects the recommendations of a case that an earlier release wrote. */
+  public static void backfill(
+      Store.Tx tx,
+      PartnershipId partnership,
+      String caseId,
+      List<JournalEntry> journal,
+      Assessment assessment) {
+    if (assessment.mistake().isEmpty() && !assessment.plan().recommendations().isEmpty()) {
+      tx.repository(LearningRepository.class)
+          .replaceFindings(
+              partnership, caseId, findings(caseId, assessment, new LearningJournal(journal)));
+    }
+  }
+
   @Override
   public void onAppend(CommandContext context, CaseUpdate update) {
     if (update.appended().stream().noneMatch(LearningProjector::affectsLearning)
@@ -30,7 +47,9 @@ final class LearningProjector implements CaseListener {
     repository.replaceFindings(
         context.partnership(),
         update.caseId(),
-        update.after().mistake().isPresent() ? List.of() : findings(update, journal));
+        update.after().mistake().isPresent()
+            ? List.of()
+            : findings(update.caseId(), update.after(), journal));
     repository.replaceRequests(context.partnership(), update.caseId(), requests(journal));
   }
 
@@ -46,13 +65,14 @@ final class LearningProjector implements CaseListener {
         || entry.what() instanceof ReviewEvent.CaseSetAside;
   }
 
-  private static List<FindingRow> findings(CaseUpdate update, LearningJournal journal) {
+  private static List<FindingRow> findings(
+      String caseId, Assessment assessment, LearningJournal journal) {
     List<FindingRow> rows = new ArrayList<>();
     for (ReviewFinding finding : journal.findings()) {
       LearningEvent.FindingClassified filed = finding.filed();
       rows.add(
           new FindingRow(
-              update.caseId(),
+              caseId,
               finding.id(),
               finding.review(),
               false,
@@ -62,10 +82,10 @@ final class LearningProjector implements CaseListener {
               filed.repeated(),
               filed.shared()));
     }
-    for (ActionPlan.Recommendation made : update.after().plan().recommendations()) {
+    for (ActionPlan.Recommendation made : assessment.plan().recommendations()) {
       rows.add(
           new FindingRow(
-              update.caseId(),
+              caseId,
               made.recommendation(),
               made.review(),
               true,

@@ -13,6 +13,7 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.ReadKind;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 
 /** Commands and queries on findings, and on the learning of one case or matter. */
@@ -60,6 +61,14 @@ public record LearningService(CommandRunner runner, QueryRunner queries, CaseFol
                 new LearningSearch(request)
                     .earlier(
                         text, themes, LondonTime.dayOf(request.now()), opened.row().id(), review)));
+  }
+
+  /**
+   * Emails the course surveys and reminders that are due. Each is sent once, however often this
+   * runs.
+   */
+  public void sendDueSurveys(PartnershipId partnership) {
+    new SurveyScheduler(runner, queries, followUp).sendDue(partnership);
   }
 
   public Outcome<CaseLearning> execute(

@@ -3,6 +3,7 @@ package org.candour.application.learning;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.learning.SurveyRepository;
@@ -12,12 +13,14 @@ import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.learning.Course;
+import org.candour.engine.learning.SurveySchedule;
 
 /**
  * How far one survey of a course has come. It never says who has replied.
  *
  * @param step the step that sends it
  * @param sent the days on which it and its reminders were sent
+ * @param next the day on which it or its reminder is emailed automatically
  * @param recipients how many it goes to, counting any who replied and were then removed
  * @param questions without any answers while there are fewer than {@link Course#MIN_REPLIES}
  *     replies
@@ -26,6 +29,7 @@ public record SurveyResults(
     SurveyAudience audience,
     StepStatus step,
     List<LocalDate> sent,
+    Optional<LocalDate> next,
     int recipients,
     int replies,
     List<QuestionResult> questions) {
@@ -51,6 +55,7 @@ public record SurveyResults(
         audience,
         step,
         course.sendings(audience).stream().map(entry -> entry.metadata().happened().day()).toList(),
+        new SurveySchedule(course, step).next(LondonTime.dayOf(request.now())),
         recipients.size(),
         replied.size(),
         course

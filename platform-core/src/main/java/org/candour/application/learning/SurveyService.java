@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.crypto.Secret;
+import org.candour.application.mail.MailEnqueuer;
+import org.candour.application.mail.SurveyResultsNotifier;
 import org.candour.application.matters.MatterView;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
@@ -129,6 +131,10 @@ public record SurveyService(Store store, ReferenceDataCache cache, InstantSource
                         answer.getKey(),
                         TextInput.multiline(answer.getValue())))
             .toList());
+    // The outbox ignores a repeat, so the owner is told once.
+    if (repository.replied(partnership, survey).size() >= Course.MIN_REPLIES) {
+      SurveyResultsNotifier.enqueue(new MailEnqueuer(partnership, tx, data, now), survey, loaded);
+    }
     return Optional.of(SurveyForm.of(Status.RECEIVED, name));
   }
 

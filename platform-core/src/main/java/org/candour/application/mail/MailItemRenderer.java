@@ -83,6 +83,9 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (!Engine.checkAccess(caseFile, assessment, person).open()) {
       return Optional.empty();
     }
+    if (SurveyResultsNotifier.handles(row.about())) {
+      return Optional.of(SurveyResultsNotifier.render(row, caseRow.reference()));
+    }
     if (CommentNotifier.handles(row.about())) {
       return CommentNotifier.render(row, loaded);
     }

@@ -53,6 +53,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
           label + " (" + review.reference() + ") has no findings or recommendations recorded.");
       return "None recorded";
     }
+    warnIfImported(review);
     if (review.published().isEmpty()) {
       draft.gap(
           section,
@@ -184,8 +185,19 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
     boolean open = draft.viewpoint.mayOpen(review);
     if (!open) {
       draft.markIncomplete(id);
+    } else {
+      warnIfImported(review);
     }
     return open;
+  }
+
+  /** Imported history has no personal details that its text could be searched for. */
+  private void warnIfImported(ReviewSummary review) {
+    if (review.imported()) {
+      draft.gap(
+          section,
+          "Text from imported reviews has not been searched for names. Check that it identifies no one before you send the report.");
+    }
   }
 
   private List<ReviewSummary> statutory() {

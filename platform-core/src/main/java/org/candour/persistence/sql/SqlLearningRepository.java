@@ -68,7 +68,6 @@ public record SqlLearningRepository(Sql sql) implements LearningRepository {
   public List<CaseRow> casesWithFindings(PartnershipId partnership, AccessScope scope) {
     String tenant = partnership.value();
     List<Object> values = new ArrayList<>(List.of(tenant, tenant, tenant));
-    // Recommendations made before this projection existed are found through their actions.
     return sql.query(
         "select c.* from (select case_id, max(shared) as shared from (select case_id, shared from finding where partnership = ?"
             + " union all select case_id, false from case_action where partnership = ?) u group by case_id) f"

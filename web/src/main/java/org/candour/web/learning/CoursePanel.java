@@ -90,20 +90,24 @@ public record CoursePanel(
                 + survey.percent()
                 + "%)"
             : "Not sent yet",
-        sent
-            ? "Sent on "
-                + Sentence.and(survey.sent().stream().distinct().map(LondonTime::format).toList())
-                + "."
-                + (survey.withheld()
-                    ? " Results are withheld until " + Course.MIN_REPLIES + " people have replied."
-                    : "")
-            : survey.recipients() == 0
-                ? "Add the email addresses of the " + survey.audience().code() + " first."
-                : survey.step().due().stream()
-                    .flatMap(due -> due.opens().stream())
-                    .findFirst()
-                    .map(opens -> "Do not send it before " + opens.words() + ".")
-                    .orElse(""),
+        (sent
+                ? "Sent on "
+                    + Sentence.and(
+                        survey.sent().stream().distinct().map(LondonTime::format).toList())
+                    + "."
+                    + (survey.withheld()
+                        ? " Results are withheld until "
+                            + Course.MIN_REPLIES
+                            + " people have replied."
+                        : "")
+                : survey.recipients() == 0
+                    ? "Add the email addresses of the " + survey.audience().code() + " first."
+                    : survey.step().due().stream()
+                        .flatMap(due -> due.opens().stream())
+                        .findFirst()
+                        .map(opens -> "Do not send it before " + opens.words() + ".")
+                        .orElse(""))
+            + schedule(survey),
         href.isEmpty() || survey.outstanding() == 0
             ? List.of()
             : List.of(
@@ -135,5 +139,19 @@ public record CoursePanel(
                                                 : ""))
                                 .toList()))
                 .toList());
+  }
+
+  private static String schedule(SurveyResults survey) {
+    return survey
+        .next()
+        .filter(day -> survey.outstanding() > 0)
+        .map(
+            day ->
+                " If email is set up, "
+                    + (survey.sent().isEmpty() ? "it" : "one reminder")
+                    + " is sent automatically from "
+                    + LondonTime.format(day)
+                    + ".")
+        .orElse("");
   }
 }
