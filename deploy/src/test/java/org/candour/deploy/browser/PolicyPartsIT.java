@@ -77,6 +77,9 @@ class PolicyPartsIT extends BrowserTest {
     String before = number.inputValue();
     number.fill(before + "0");
     v.press("Save");
+    v.assertShows("This weakens or removes a national rule");
+    page.locator("main a:text-is('Skip for now')").click();
+    v.assertShows("Your change has been saved");
     v.assertShows(before + "0 working days");
     v.press("Undo");
     v.assertShows(before + " working days");
@@ -98,7 +101,7 @@ class PolicyPartsIT extends BrowserTest {
     assertAccessible(page);
     v.answer("name", "Who tells the family?");
     page.locator("input[value='takes']").check(FORCED);
-    page.locator("input[type=radio][value='short text']").check(FORCED);
+    v.answer("else.takes", "short text");
     v.press("Save");
     v.assertShows("Who tells the family? (text)");
     screenshot(page, "policy-question");
@@ -112,7 +115,7 @@ class PolicyPartsIT extends BrowserTest {
     Page page = pageWithoutJavaScript();
     BrowserUser v = writes(page, "dudley", "Angela Dunn");
     page.locator("a:has-text('Add a type of review')").click();
-    page.locator("input[name='like']:not([value='_blank'])").first().check(FORCED);
+    v.answer("like", "child-rapid-review");
     v.answer("name", "Learning circle");
     v.press("Add");
     v.assertShows("If a case started today");
