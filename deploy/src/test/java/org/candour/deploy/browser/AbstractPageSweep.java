@@ -39,8 +39,12 @@ abstract class AbstractPageSweep extends BrowserTest {
   }
 
   void check(String url) {
+    check(url, 200);
+  }
+
+  void check(String url, int status) {
     page.setViewportSize(1280, 900);
-    assertThat(page.navigate(url).status()).as(url).isEqualTo(200);
+    assertThat(page.navigate(url).status()).as(url).isEqualTo(status);
     checkAtDesktopWidth();
 
     page.setViewportSize(375, 800);

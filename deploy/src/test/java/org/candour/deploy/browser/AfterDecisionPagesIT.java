@@ -49,8 +49,8 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
         "/p/dudley/learning/shared",
         tab,
         tab + "?form=finding&review=review-1",
-        tab + "?form=event&review=review-1",
-        "/survey/dudley/unknown");
+        tab + "?form=event&review=review-1");
+    check("/survey/dudley/unknown", 410);
   }
 
   @Test
@@ -104,12 +104,13 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
   @Test
   void registers() {
     signedIn("mk-together", "Grace Adeyemi");
+    checkAll("/p/mk-together/overview", "/p/mk-together/overview/reviews");
+    check("/p/mk-together/reports");
+    check(
+        page.locator("main li:has-text('Draft') a[href*='/annual-safeguarding-report/']")
+            .first()
+            .getAttribute("href"));
     check("/p/mk-together/business");
-    checkAll(
-        "/p/mk-together/overview",
-        "/p/mk-together/overview/reviews",
-        "/p/mk-together/reports",
-        "/p/mk-together/reports/annual-safeguarding-report/2026-04");
     check(link("Assurance risk register"));
     checkAll(link("Add to the register"), link("Too few health visitors"));
   }
