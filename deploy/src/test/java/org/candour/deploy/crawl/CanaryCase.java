@@ -39,6 +39,7 @@ final class CanaryCase {
   private final Map<Role, String> people = new EnumMap<>(Role.class);
   private final Map<String, List<String>> ids = new HashMap<>();
   private final Set<String> taken = new HashSet<>();
+  private final List<String> setupFailures = new ArrayList<>();
   private Optional<String> sandboxOf = Optional.empty();
   private String playing = "";
 
@@ -64,6 +65,21 @@ final class CanaryCase {
 
   int requests() {
     return sender.requests();
+  }
+
+  /** Runs independent parts of a scenario. One that fails is reported with the crawl's findings. */
+  void storeEach(Runnable... parts) {
+    for (Runnable part : parts) {
+      try {
+        part.run();
+      } catch (RuntimeException | AssertionError e) {
+        setupFailures.add("NOT STORED: " + e);
+      }
+    }
+  }
+
+  List<String> setupFailures() {
+    return setupFailures;
   }
 
   /** Gives a role to a user who already has the appointment for it. */

@@ -41,6 +41,7 @@ final class CanaryCrawl {
 
   /** Crawls, and returns every difference from the table. */
   List<String> run(Function<Role, List<CrawlEndpoint>> routes) {
+    problems.addAll(subject.setupFailures());
     for (Role role : subject.roles()) {
       if (role == Role.VISITOR) {
         readPublicPage();
@@ -54,11 +55,11 @@ final class CanaryCrawl {
     }
     checkNothingIsLeftOut();
     problems.addAll(subject.disclosures().differences(subject.roles()));
-    return problems;
+    return problems.stream().distinct().toList();
   }
 
   private void read(Role role, CrawlEndpoint route) {
-    for (String url : urls.urls(route)) {
+    for (String url : urlsOf(route)) {
       CrawlResponse response = subject.send(role, get(route.what(), url));
       if (response.isSuccessful()) {
         answered.add(route.what());
@@ -66,6 +67,15 @@ final class CanaryCrawl {
       } else if (response.status() >= 500 || response.status() == 429) {
         problems.add("ERROR: " + role + " gets " + response.status() + " from " + url);
       }
+    }
+  }
+
+  private List<String> urlsOf(CrawlEndpoint route) {
+    try {
+      return urls.urls(route);
+    } catch (IllegalStateException unknownParameter) {
+      problems.add("CANNOT BE FILLED: " + unknownParameter.getMessage());
+      return List.of();
     }
   }
 

@@ -110,11 +110,12 @@ final class CanaryScenarios {
     steps.agreeActions("bucks-fire");
     steps.finish();
     CanaryBusiness business = new CanaryBusiness(mk);
-    business.raiseItem();
-    business.publishMeeting();
-    business.openMatter();
-    business.draftReports();
-    new CanaryLearning(mk).course();
+    mk.storeEach(
+        business::raiseItem,
+        business::publishMeeting,
+        business::openMatter,
+        business::draftReports,
+        new CanaryLearning(mk)::course);
     return mk;
   }
 
@@ -140,13 +141,17 @@ final class CanaryScenarios {
     release.submitAndReturn();
     release.prepare(Canary.PUBLISHED_TEXT, files);
     release.publish("'hosted': true");
-    new CanaryLearning(mk).bulletin();
+    mk.storeEach(new CanaryLearning(mk)::bulletin);
     new CanarySteps(mk).attach(UNIT, "draft-report&document=review-report", Canary.DRAFT_FILE);
     return mk;
   }
 
-  List<CanaryCase> audits() {
-    return List.of(CanaryAudits.ofCaseFiles(users), CanaryAudits.ofOrganisations(users));
+  CanaryCase auditOfCaseFiles() {
+    return CanaryAudits.ofCaseFiles(users);
+  }
+
+  CanaryCase selfAssessment() {
+    return CanaryAudits.ofOrganisations(users);
   }
 
   /** With an endorsing chair, and a {@code seen by} on the referral and the returns. */
@@ -346,8 +351,7 @@ final class CanaryScenarios {
     steps.confirmMinutes();
     steps.scrutinise();
     steps.agreeActions("council");
-    steps.returnReport();
-    steps.audit();
+    opened.storeEach(steps::returnReport, steps::audit);
     steps.finish();
     JsonNode draft = opened.post(UNIT, opened.api() + "/drafts", "{}");
     opened.remember("draft", draft.at("/draft/draft").asText());

@@ -445,8 +445,8 @@ final class CanarySteps {
     subject.post(DECIDER, notes, "{'note': 'note-1', 'text': '$DECIDER_NOTE'}");
     subject.post(UNIT, subject.caseUrl() + "/shared-notes", "{'text': '$SHARED_NOTE'}");
     endAnAppointment();
-    new CanaryHistory(subject).store();
-    new CanaryLearning(subject).findingAndEvent();
+    subject.storeEach(
+        new CanaryHistory(subject)::store, new CanaryLearning(subject)::findingAndEvent);
     subject.post(UNIT, subject.api() + "/public-page", "{'turn': 'on'}");
     subject.post(UNIT, subject.api() + "/letterhead", TenantTestData.LETTERHEAD);
     String retention = subject.api() + "/retention";

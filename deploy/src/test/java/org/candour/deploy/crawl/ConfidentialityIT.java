@@ -91,8 +91,15 @@ class ConfidentialityIT {
   }
 
   @Test
-  void in_audits() {
-    scenarios.audits().forEach(audit -> crawl(audit, audit.roles().toArray(Role[]::new)));
+  void in_an_audit_of_case_files() {
+    CanaryCase audit = scenarios.auditOfCaseFiles();
+    crawl(audit, audit.roles().toArray(Role[]::new));
+  }
+
+  @Test
+  void in_a_self_assessment() {
+    CanaryCase audit = scenarios.selfAssessment();
+    crawl(audit, audit.roles().toArray(Role[]::new));
   }
 
   @Test

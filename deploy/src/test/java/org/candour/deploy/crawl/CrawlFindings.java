@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -43,6 +44,12 @@ final class CrawlFindings {
   void add(String what, CrawlUser who, CrawlRequest ask, String answer) {
     all.add(
         what + "\n  to " + who.role() + " at " + ask.operation() + ": " + ask + "\n  " + answer);
+  }
+
+  void addUnfilled(CrawlValues.MissingValueException none, CrawlUser who, CrawlEndpoint route) {
+    CrawlRequest unsent =
+        new CrawlRequest(route.what(), route.method(), route.template(), "", "", Map.of());
+    add("CANNOT BE FILLED: " + none.getMessage(), who, unsent, "");
   }
 
   int requests() {

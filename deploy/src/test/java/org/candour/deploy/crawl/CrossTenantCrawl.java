@@ -56,8 +56,12 @@ final class CrossTenantCrawl {
     for (CrawlEndpoint asked : everything) {
       if (!asked.open()) {
         for (TenantTestData other : others) {
-          crawlUrls(who, asked, other, usual);
-          crawlValues(who, asked, other);
+          try {
+            crawlUrls(who, asked, other, usual);
+            crawlValues(who, asked, other);
+          } catch (CrawlValues.MissingValueException none) {
+            findings.addUnfilled(none, who, asked);
+          }
         }
       }
     }

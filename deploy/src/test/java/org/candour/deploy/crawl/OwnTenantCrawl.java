@@ -206,8 +206,7 @@ final class OwnTenantCrawl {
 
   private void cannotBeFilled(
       CrawlValues.MissingValueException none, Tenant tenant, CrawlEndpoint route) {
-    findings.add(
-        "CANNOT BE FILLED: " + none.getMessage(), tenant.people().get(0), nothing(route), "");
+    findings.addUnfilled(none, tenant.people().get(0), route);
   }
 
   private void link(String path, Set<String> names) {
@@ -296,9 +295,5 @@ final class OwnTenantCrawl {
 
   private static boolean isPage(CrawlEndpoint asked) {
     return !asked.template().startsWith("/api/");
-  }
-
-  private static CrawlRequest nothing(CrawlEndpoint asked) {
-    return new CrawlRequest(asked.what(), asked.method(), asked.template(), "", "", Map.of());
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -681,15 +682,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   /** Starts an annual report, and writes the sections that it needs before it can be sent. */
   private static void aPeriodReport(CrawlUser unit, String base, Map<String, String> all) {
-    JsonNode listed =
-        get(unit, base + "/reports")
-            .path("reports")
-            .valueStream()
-            .filter(report -> !report.has("reference"))
+    JsonNode listed = get(unit, base + "/reports").at("/reports/0");
+    String register = listed.path("register").asText();
+    String period =
+        Stream.iterate(YearMonth.parse(listed.path("period").asText()), year -> year.minusYears(1))
+            .map(YearMonth::toString)
+            .filter(year -> !get(unit, base + "/reports/" + register + "/" + year).has("reference"))
             .findFirst()
             .orElseThrow();
-    String register = listed.path("register").asText();
-    String period = listed.path("period").asText();
     String report = base + "/reports/" + register + "/" + period;
     JsonNode matter =
         post(
@@ -709,6 +709,12 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
                 "{'do': 'write-section', 'section': '"
                     + section.path("id").asText()
                     + "', 'text': 'A few words.'}"));
+    JsonNode table =
+        sections
+            .valueStream()
+            .flatMap(section -> section.path("tables").valueStream())
+            .findFirst()
+            .orElseThrow();
     all.put("period", period);
     all.put("for", "publication");
     all.put("{partnership}/reports:reference", matter.path("reference").asText());
@@ -716,7 +722,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       all.put(where + ":register", register);
       all.put(where + ":section", sections.get(0).path("id").asText());
       all.put(where + ":revision", get(unit, report).at("/sections/0/revision").asText());
-      all.put(where + ":table", sections.findPath("tables").path(0).path("id").asText());
+      all.put(where + ":table", table.path("id").asText());
       all.put(where + ":author", get(unit, base + "/people").findPath("person").asText());
       all.put(where + ":due", "2099-01-01");
     }
