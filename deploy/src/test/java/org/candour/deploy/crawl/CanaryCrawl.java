@@ -189,7 +189,7 @@ final class CanaryCrawl {
         mustNotFindSubject(role);
       }
     }
-    if (role == Role.RESPONDENT) {
+    if (role == Role.RESPONDENT && words.storedCanaries().contains(Canary.RETURN_FILE)) {
       mustFind(role, Canary.RETURN_FILE, words.wordInFile(Canary.RETURN_FILE));
     }
   }

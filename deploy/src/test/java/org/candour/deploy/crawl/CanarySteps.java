@@ -402,7 +402,7 @@ final class CanarySteps {
     assertThat(sampled.at("/work/cases")).hasSize(1);
     String blind = subject.get(SCRUTINEER, audits + "/" + reference + "/worksheets/1").toString();
     assertThat(subject.disclosures().canariesIn(blind))
-        .contains(Canary.NARRATIVE)
+        .contains(Canary.SUBJECT_NAME, Canary.RETURN_CORRECTION)
         .doesNotContain(Canary.DECISION_REASONS, Canary.RECOMMENDATION, Canary.REPORT_TEXT);
     subject.post(
         SCRUTINEER,
