@@ -204,7 +204,7 @@ class CanaryCoverageTest {
           "RecordFacts",
           "Its only text is copied from AnswerAgreed, which has a canary",
           "AccessGiven",
-          "Quotes findings and actions, which have canaries, once one of their readers sends them for approval",
+          "Quotes findings and actions, which have canaries, once one of their readers sends them for approval. PeriodReportTest checks their erasure",
           "ReportFiguresFrozen");
 
   @Test

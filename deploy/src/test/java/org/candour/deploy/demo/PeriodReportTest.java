@@ -1,5 +1,9 @@
 package org.candour.deploy.demo;
 
+import org.candour.domain.journal.EntryBasis;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.HistoryCommand;
+import org.candour.application.journal.Redactor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.ReportingFixture.TODAY;
 import static org.candour.deploy.demo.ReportingFixture.user;
@@ -322,6 +326,96 @@ class PeriodReportTest {
 
     publish(reference, chair);
     assertThat(view(KENT, key).state()).isEqualTo(PeriodReportView.State.PUBLISHED);
+  }
+
+  @Test
+  void loses_a_frozen_quotation_when_the_past_review_is_removed() {
+    fixture.importReviews(MK, 2, "adult-rapid-review", "sar", LocalDate.of(2002, 5, 6));
+    ReportKey key = start(MK, ANNUAL, "2002-04");
+    String removed =
+        view(MK, key).sections().stream()
+            .flatMap(section -> section.tables().stream())
+            .flatMap(table -> table.lines().stream())
+            .filter(line -> line.cells().contains("Concerns were not shared."))
+            .map(line -> line.sources().get(0).review().subject())
+            .findFirst()
+            .orElseThrow();
+    writeAll(MK, key);
+    done(reports.send(MK, key, fixture.attachments));
+    casework.erasureCleanup().run(MK.partnership());
+    assertThat(page(view(MK, key))).doesNotContain(Redactor.MARKER);
+
+    done(
+        casework
+            .history()
+            .remove(
+                MK, new HistoryCommand.RemoveHistory(removed, Optional.empty(), "Expired."), NOW));
+    casework.erasureCleanup().run(MK.partnership());
+
+    assertThat(page(view(MK, key))).contains(Redactor.MARKER, "Concerns were not shared.");
+  }
+
+  @Test
+  void loses_a_frozen_quotation_when_it_is_erased_from_the_case() {
+    String action = "Audit the $1 ward | weekly.\nThen report.";
+    String reference =
+        done(casework
+                .cases()
+                .refer(
+                    MK,
+                    new ReferralCommand.Refer(
+                        "child-rapid-review",
+                        "mkcc",
+                        Map.of(
+                            "subject", new Value.Choice("child"),
+                            "abuse", new Value.Choice("known"),
+                            "seriously-harmed", new Value.YesNo(true),
+                            "subject-name", new Value.Text("Pat Quill")),
+                        Map.of("reason", new Value.Text("Seen at home."))),
+                    NOW))
+            .reference();
+    LocalDate yesterday = TODAY.minusDays(1);
+    ActionCommand.AgreeActions.Agreed overdue =
+        new ActionCommand.AgreeActions.Agreed(
+            action, "mkuh", Optional.empty(), yesterday, Optional.of("Fewer falls."), Optional.empty());
+    done(
+        casework
+            .cases()
+            .execute(
+                MK,
+                reference,
+                new ActionCommand.AgreeActions(
+                    REVIEW, Optional.empty(), Optional.empty(), Optional.of("Improve."), List.of(overdue)),
+                new CommandOptions(
+                    EntryBasis.REPORT,
+                    Optional.of(new OnDate(yesterday)),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty())));
+    ReportKey key = start(MK, "delivery-highlight-report", "2026-04");
+    writeAll(MK, key);
+    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments));
+    assertThat(sent.differences()).isEmpty();
+    assertThat(page(sent)).contains("Audit the $1 ward");
+
+    List<ErasureCommand.Erase.Answer> answers =
+        casework.cases().view(MK, reference).orElseThrow().history().stream()
+            .flatMap(
+                entry ->
+                    entry.what().answers().entrySet().stream()
+                        .filter(answer -> answer.getValue().words().contains("Audit the"))
+                        .map(answer -> new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())))
+            .toList();
+    done(
+        casework
+            .cases()
+            .execute(MK, reference, new ErasureCommand.Erase(answers, "A mistake."), NOW));
+    casework.erasureCleanup().run(MK.partnership());
+
+    assertThat(page(view(MK, key))).contains(Redactor.MARKER).doesNotContain("Audit the $1");
+    assertThat(
+            casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow().history().toString())
+        .doesNotContain("Audit the $1");
   }
 
   private static void publish(String reference, TenantUser checker) {

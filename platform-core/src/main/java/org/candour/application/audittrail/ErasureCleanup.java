@@ -1,5 +1,10 @@
 package org.candour.application.audittrail;
 
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.application.store.matters.MatterRepository;
+import org.candour.application.store.CaseRow;
+import org.candour.application.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +37,8 @@ import org.candour.engine.retention.RetentionStatus;
 public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   private static final Map<String, Value> CASE_ERASED =
       Map.of(RetentionEvent.REASON, new Value.Text("It related to a case that has been erased."));
+  private static final Map<String, Value> ORIGINAL_ERASED =
+      Map.of(RetentionEvent.REASON, new Value.Text("It quoted text that has been erased."));
 
   /** Does whatever is outstanding in a partnership or sandbox. */
   public void run(PartnershipId partnership) {
@@ -43,6 +50,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
       eraseSandbox(partnership);
     } else {
       eraseCommentsOnErasedCases(partnership);
+      eraseQuotationsInReports(partnership);
     }
   }
 
@@ -88,6 +96,35 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
                     .erase(Ids.ofBody(body), comments, CASE_ERASED);
           });
     }
+  }
+
+  private void eraseQuotationsInReports(PartnershipId partnership) {
+    for (String id : runner.found(partnership, (data, tx, now) -> reports(partnership, data, tx))) {
+      runner.found(
+          partnership,
+          (data, tx, now) -> {
+            List<JournalEntry> journal = data.journal(JournalSubject.ofCase(id), id).entries();
+            if (RetentionStatus.hold(journal).isPresent()) {
+              return false;
+            }
+            Set<String> quotations =
+                new ReportQuotations(partnership, tx, data).withoutOriginal(journal);
+            return !quotations.isEmpty()
+                && new RestoreEntryWriter(partnership, tx, data, now)
+                    .erase(id, quotations, ORIGINAL_ERASED);
+          });
+    }
+  }
+
+  private static List<String> reports(PartnershipId partnership, PartnershipData data, Store.Tx tx) {
+    return data.history().versions().stream()
+        .flatMap(version -> version.matterTypes().stream())
+        .filter(type -> PeriodReportTemplate.of(type).isPresent())
+        .map(ReviewType::id)
+        .distinct()
+        .flatMap(type -> tx.repository(MatterRepository.class).ofType(partnership, type).stream())
+        .map(CaseRow::id)
+        .toList();
   }
 
   /** No case can have been erased where no version of the policy ever set a retention period. */

@@ -1,5 +1,6 @@
 package org.candour.application.journal;
 
+import org.candour.domain.journal.ReportEvent;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,6 +81,7 @@ final class PersonalDataSplitter {
             || personal.contains(field)
             || entry.what() instanceof FamilyEvent
             || entry.what() instanceof AuditEvent
+            || entry.what() instanceof ReportEvent.ReportFiguresFrozen
             || entry.what() instanceof ContactEvent;
     if (!hasPlainContent || !isPersonal) {
       return value;

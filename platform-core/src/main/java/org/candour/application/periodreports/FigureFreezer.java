@@ -1,5 +1,6 @@
 package org.candour.application.periodreports;
 
+import org.candour.application.audittrail.ReportQuotations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,10 +37,11 @@ public final class FigureFreezer {
         status -> {
           Viewpoint release =
               new Viewpoint(new ReviewSummaryQuery(request).read(), Viewpoint.Purpose.RELEASE);
-          Value tables =
+          Map<String, Value> answers =
               FrozenTables.write(
                   DraftedTables.of(request, status.template().sections(), status.period(), release)
-                      .tables());
+                      .tables(),
+ new ReportQuotations(request.partnership(), request.tx(), request.data())::heldBy);
           new CaseCommandHandler(new CommandContext(request, CommandOptions.now()))
               .append(
                   row,
@@ -47,7 +49,7 @@ public final class FigureFreezer {
                   List.of(
                       new ReportEvent.ReportFiguresFrozen(
                           status.matter().review(),
-                          Map.of(ReportEvent.ReportFiguresFrozen.TABLES, tables))));
+                          answers)));
         });
     return due.isPresent();
   }

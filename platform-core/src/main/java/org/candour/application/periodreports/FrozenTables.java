@@ -1,5 +1,13 @@
 package org.candour.application.periodreports;
 
+import org.candour.application.journal.Redactor;
+import org.candour.application.audittrail.ReportQuotations;
+import java.util.regex.Matcher;
+import java.util.function.Function;
+import java.util.Set;
+import java.util.Optional;
+import java.util.HashMap;
+import java.util.Comparator;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -12,26 +20,44 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
 
-/** Converts a report's tables to and from the answer that freezes them, and compares two sets. */
+/** Converts a report's tables to and from the answers that freeze them, and compares two sets. */
 final class FrozenTables {
 
   private static final String SEPARATOR = " | ";
   private static final String LINE_BREAK = " ¶ ";
 
-  private FrozenTables() {}
+  private static final Pattern PLACEHOLDER = Pattern.compile("⟦(\\d+)⟧");
 
-  static Value write(List<ReportTable> tables) {
-    return new Value.Rows(tables.stream().map(FrozenTables::write).toList());
+  private final Function<String, Set<String>> heldBy;
+  private final Map<Value, Integer> quotations = new HashMap<>();
+
+  private FrozenTables(Function<String, Set<String>> heldBy) {
+    this.heldBy = heldBy;
   }
 
-  private static Map<String, Value> write(ReportTable table) {
+  /**
+   * Returns the answers that freeze the tables. Text that a list quotes is stored apart from them,
+   * so that it can be erased with its original.
+   *
+   * @param heldBy the texts that a case, matter or past review holds, by its id
+   */
+  static Map<String, Value> write(List<ReportTable> tables, Function<String, Set<String>> heldBy) {
+    FrozenTables writer = new FrozenTables(heldBy);
+    Value rows = new Value.Rows(tables.stream().map(writer::toRow).toList());
+    Map<String, Value> answers = new HashMap<>(Map.of(ReportFiguresFrozen.TABLES, rows));
+    writer.quotations.forEach(
+        (quotation, number) -> answers.put(ReportFiguresFrozen.QUOTATION + number, quotation));
+    return answers;
+  }
+
+  private Map<String, Value> toRow(ReportTable table) {
     String content =
-        Stream.concat(Stream.of(table.columns()), table.rows().stream())
-            .map(
-                cells ->
-                    cells.stream().map(FrozenTables::encode).collect(Collectors.joining(SEPARATOR)))
+        Stream.concat(
+                Stream.of(table.columns().stream().map(FrozenTables::encode)),
+                table.lines().stream().map(line -> cells(table, line)))
+            .map(cells -> cells.collect(Collectors.joining(SEPARATOR)))
             .collect(Collectors.joining("\n"));
     return Map.of(
         "table", new Value.Text(table.id()),
@@ -42,22 +68,65 @@ final class FrozenTables {
         "note", new Value.Text(table.note()));
   }
 
+  /** A line of a list is about one record. */
+  private Stream<String> cells(ReportTable table, ReportTable.Line line) {
+    if (table.kind() != ReportTable.Kind.LIST || line.sources().isEmpty()) {
+      return line.cells().stream().map(FrozenTables::encode);
+    }
+    String source = line.sources().get(0).review().subject();
+    return line.cells().stream().map(cell -> withPlaceholders(cell, source));
+  }
+
+  private String withPlaceholders(String cell, String source) {
+    Optional<String> longest =
+        heldBy.apply(source).stream()
+            .filter(cell::contains)
+            .max(Comparator.comparingInt(String::length));
+    if (longest.isEmpty()) {
+      return encode(cell);
+    }
+    String text = longest.get();
+    int number =
+        quotations.computeIfAbsent(
+            ReportQuotations.answer(source, text), added -> quotations.size() + 1);
+    int start = cell.indexOf(text);
+    return withPlaceholders(cell.substring(0, start), source)
+        + "⟦%s⟧".formatted(number)
+        + withPlaceholders(cell.substring(start + text.length()), source);
+  }
+
+  private static String withQuotations(String content, Map<String, Value> answers) {
+    return PLACEHOLDER
+        .matcher(content)
+        .replaceAll(
+            placeholder ->
+                Matcher.quoteReplacement(
+                    Optional.ofNullable(
+                            answers.get(ReportFiguresFrozen.QUOTATION + placeholder.group(1)))
+                        .flatMap(ReportQuotations::text)
+                        .map(FrozenTables::encode)
+                        .orElse(Redactor.MARKER)));
+  }
+
   private static String encode(String cell) {
-    return cell.replace('|', '¦').replace('¶', '⁋').replaceAll("\\R", LINE_BREAK);
+    return cell.replace('⟦', '[').replace('|', '¦').replace('¶', '⁋').replaceAll("\\R", LINE_BREAK);
   }
 
   /** Returns the tables of an entry, or none if they have been erased. */
   static List<ReportTable> read(JournalEntry entry) {
-    Value stored = entry.what().answers().get(ReportEvent.ReportFiguresFrozen.TABLES);
-    return stored != null && stored.open() instanceof Value.Rows tables ? read(tables) : List.of();
+    return read(entry.what().answers());
   }
 
-  private static List<ReportTable> read(Value.Rows tables) {
+  private static List<ReportTable> read(Map<String, Value> answers) {
+    Value stored = answers.get(ReportFiguresFrozen.TABLES);
+    if (stored == null || !(stored.open() instanceof Value.Rows tables)) {
+      return List.of();
+    }
     List<ReportTable> all = new ArrayList<>();
     for (Map<String, Value> parts : tables.rows()) {
       UnaryOperator<String> part = key -> parts.getOrDefault(key, new Value.Text("")).words();
       List<List<String>> lines =
-          part.apply("content")
+          withQuotations(part.apply("content"), answers)
               .lines()
               .map(
                   line ->
@@ -86,7 +155,7 @@ final class FrozenTables {
   static List<String> differences(
       List<ReportTable> frozen, List<ReportTable> current, boolean detailed) {
     List<String> found = new ArrayList<>();
-    for (ReportTable now : read((Value.Rows) write(current))) {
+    for (ReportTable now : read(write(current, source -> Set.of()))) {
       frozen.stream()
           .filter(before -> before.id().equals(now.id()) && !before.rows().equals(now.rows()))
           .forEach(before -> found.add(now.title() + ": " + describe(before, now, detailed)));

@@ -53,6 +53,9 @@ public sealed interface ReportEvent extends JournalEvent {
     /** The answer key for the tables. */
     public static final String TABLES = "report-tables";
 
+    /** Followed by a number, the answer key for a text that the tables quote. */
+    public static final String QUOTATION = "report-quotation-";
+
     public ReportFiguresFrozen {
       answers = Map.copyOf(answers);
     }
