@@ -53,6 +53,7 @@ enum CrawlParameterKind {
           Map.entry("rule", OF_FRAMEWORK),
           Map.entry("agency", OF_FRAMEWORK),
           Map.entry("agencies", OF_FRAMEWORK),
+          Map.entry("into", OF_FRAMEWORK),
           Map.entry("seat", OF_FRAMEWORK),
           Map.entry("option", OF_FRAMEWORK),
           Map.entry("declarations", OF_FRAMEWORK),

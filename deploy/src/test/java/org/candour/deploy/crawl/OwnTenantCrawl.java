@@ -232,6 +232,12 @@ final class OwnTenantCrawl {
           .findFirst()
           .map(OwnTenantCrawl::submissionOf);
     }
+    if (asked.template().endsWith("/draft/questions")) {
+      return homeForms.stream()
+          .filter(form -> form.action().endsWith("/draft/merge"))
+          .findFirst()
+          .map(OwnTenantCrawl::questionsAfter);
+    }
     return Stream.of(homeForms, otherForms)
         .flatMap(
             forms ->
@@ -257,6 +263,16 @@ final class OwnTenantCrawl {
     fields.add(Map.entry("do", "submit"));
     return new ScrapedForm(
         section.action().replaceFirst("/sections/.*", ""), fields, section.from(), false);
+  }
+
+  /** The form with questions is shown only after a change that raises some. */
+  private static ScrapedForm questionsAfter(ScrapedForm change) {
+    List<Map.Entry<String, String>> fields = new ArrayList<>(change.fields());
+    change.fields().stream()
+        .filter(field -> field.getKey().equals("revision"))
+        .forEach(token -> fields.add(Map.entry("saved", token.getValue().replaceFirst(".*-", ""))));
+    return new ScrapedForm(
+        change.action().replaceFirst("merge$", "questions"), fields, change.from(), false);
   }
 
   /** Pairs a POST route with the page form that submits to it. */

@@ -504,6 +504,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     }
     all.put("writeDraft:If-Match", "\"1\"");
     all.put("revision", "1");
+    all.put("merge-organisations:organisation", "probation");
+    all.put("into", "education");
+    all.put("merge-organisations:revision", "3");
     all.put("inForceFrom", "2099-02-01");
     all.put("summary", "A few words.");
     all.put("sha256", "00ff");
@@ -933,12 +936,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("put-motion:result", "carried");
     if (get(unit, base + "/bodies").findValuesAsText("body").contains(CanaryRoutes.PUBLIC_BODY)) {
       String call = "{'startsAt': '" + LocalDate.now(LONDON).plusDays(40) + "', 'mode': 'in-room'}";
-      all.put("{meeting}/public:body", CanaryRoutes.PUBLIC_BODY);
-      all.put(
-          "{meeting}/public:meeting",
-          post(unit, base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call)
-              .path("meeting")
-              .asText());
+      JsonNode called = post(unit, base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call);
+      for (String where : List.of("{meeting}/public", "searchPublicMeeting")) {
+        all.put(where + ":body", CanaryRoutes.PUBLIC_BODY);
+        all.put(where + ":meeting", called.path("meeting").asText());
+      }
     }
   }
 
