@@ -936,7 +936,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("put-motion:result", "carried");
     if (get(unit, base + "/bodies").findValuesAsText("body").contains(CanaryRoutes.PUBLIC_BODY)) {
       String call = "{'startsAt': '" + LocalDate.now(LONDON).plusDays(40) + "', 'mode': 'in-room'}";
-      JsonNode called = post(unit, base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call);
+      JsonNode called =
+          post(unit, base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call);
       for (String where : List.of("{meeting}/public", "searchPublicMeeting")) {
         all.put(where + ":body", CanaryRoutes.PUBLIC_BODY);
         all.put(where + ":meeting", called.path("meeting").asText());

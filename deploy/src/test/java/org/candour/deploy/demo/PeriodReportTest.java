@@ -1,9 +1,5 @@
 package org.candour.deploy.demo;
 
-import org.candour.domain.journal.EntryBasis;
-import org.candour.application.command.ErasureCommand;
-import org.candour.application.command.HistoryCommand;
-import org.candour.application.journal.Redactor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.ReportingFixture.TODAY;
 import static org.candour.deploy.demo.ReportingFixture.user;
@@ -26,6 +22,8 @@ import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.DecisionCommand;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.HistoryCommand;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PeriodReportCommand;
@@ -33,6 +31,7 @@ import org.candour.application.command.PersonCommand;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.journal.Redactor;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.periodreports.PeriodReportService;
 import org.candour.application.periodreports.PeriodReportView;
@@ -43,6 +42,7 @@ import org.candour.domain.body.MeetingMode;
 import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
@@ -377,7 +377,12 @@ class PeriodReportTest {
     LocalDate yesterday = TODAY.minusDays(1);
     ActionCommand.AgreeActions.Agreed overdue =
         new ActionCommand.AgreeActions.Agreed(
-            action, "mkuh", Optional.empty(), yesterday, Optional.of("Fewer falls."), Optional.empty());
+            action,
+            "mkuh",
+            Optional.empty(),
+            yesterday,
+            Optional.of("Fewer falls."),
+            Optional.empty());
     done(
         casework
             .cases()
@@ -385,7 +390,11 @@ class PeriodReportTest {
                 MK,
                 reference,
                 new ActionCommand.AgreeActions(
-                    REVIEW, Optional.empty(), Optional.empty(), Optional.of("Improve."), List.of(overdue)),
+                    REVIEW,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of("Improve."),
+                    List.of(overdue)),
                 new CommandOptions(
                     EntryBasis.REPORT,
                     Optional.of(new OnDate(yesterday)),
@@ -404,7 +413,9 @@ class PeriodReportTest {
                 entry ->
                     entry.what().answers().entrySet().stream()
                         .filter(answer -> answer.getValue().words().contains("Audit the"))
-                        .map(answer -> new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())))
+                        .map(
+                            answer ->
+                                new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())))
             .toList();
     done(
         casework
@@ -414,7 +425,12 @@ class PeriodReportTest {
 
     assertThat(page(view(MK, key))).contains(Redactor.MARKER).doesNotContain("Audit the $1");
     assertThat(
-            casework.cases().view(MK, sent.reference().orElseThrow()).orElseThrow().history().toString())
+            casework
+                .cases()
+                .view(MK, sent.reference().orElseThrow())
+                .orElseThrow()
+                .history()
+                .toString())
         .doesNotContain("Audit the $1");
   }
 

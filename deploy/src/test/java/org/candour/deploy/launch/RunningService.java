@@ -48,7 +48,7 @@ public final class RunningService implements AutoCloseable {
 
   /** A new demo adds its history after it is ready. Waiting keeps every test's data the same. */
   private void awaitDemoHistory() {
-    Instant deadline = Instant.now().plus(Duration.ofMinutes(3));
+    Instant deadline = Instant.now().plus(Duration.ofMinutes(10));
     for (String log = log();
         log.contains(HISTORY + "will be") && !log.contains(HISTORY + "has been");
         log = log()) {

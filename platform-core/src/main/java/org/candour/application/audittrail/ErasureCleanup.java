@@ -1,10 +1,5 @@
 package org.candour.application.audittrail;
 
-import org.candour.domain.pathway.ReviewType;
-import org.candour.domain.pathway.PeriodReportTemplate;
-import org.candour.application.store.matters.MatterRepository;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.Store;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -14,18 +9,23 @@ import java.util.stream.Collectors;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
+import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
+import org.candour.application.store.Store;
 import org.candour.application.store.StoredValue;
 import org.candour.application.store.admin.SandboxRepository;
 import org.candour.application.store.admin.SandboxRow;
 import org.candour.application.store.erasure.ErasureRepository;
+import org.candour.application.store.matters.MatterRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent;
 import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.RetentionRules;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.retention.MeetingRecords;
 import org.candour.engine.retention.RetentionStatus;
@@ -116,7 +116,8 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
     }
   }
 
-  private static List<String> reports(PartnershipId partnership, PartnershipData data, Store.Tx tx) {
+  private static List<String> reports(
+      PartnershipId partnership, PartnershipData data, Store.Tx tx) {
     return data.history().versions().stream()
         .flatMap(version -> version.matterTypes().stream())
         .filter(type -> PeriodReportTemplate.of(type).isPresent())

@@ -1,6 +1,5 @@
 package org.candour.application.journal;
 
-import org.candour.domain.journal.ReportEvent;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PersonEvent.HowToReach;
+import org.candour.domain.journal.ReportEvent;
 import org.candour.proof.ByteString;
 
 /**

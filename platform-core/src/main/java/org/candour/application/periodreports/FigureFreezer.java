@@ -1,9 +1,9 @@
 package org.candour.application.periodreports;
 
-import org.candour.application.audittrail.ReportQuotations;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.audittrail.ReportQuotations;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.figures.Viewpoint;
@@ -41,15 +41,13 @@ public final class FigureFreezer {
               FrozenTables.write(
                   DraftedTables.of(request, status.template().sections(), status.period(), release)
                       .tables(),
- new ReportQuotations(request.partnership(), request.tx(), request.data())::heldBy);
+                  new ReportQuotations(request.partnership(), request.tx(), request.data())
+                      ::heldBy);
           new CaseCommandHandler(new CommandContext(request, CommandOptions.now()))
               .append(
                   row,
                   loaded.journal(),
-                  List.of(
-                      new ReportEvent.ReportFiguresFrozen(
-                          status.matter().review(),
-                          answers)));
+                  List.of(new ReportEvent.ReportFiguresFrozen(status.matter().review(), answers)));
         });
     return due.isPresent();
   }
