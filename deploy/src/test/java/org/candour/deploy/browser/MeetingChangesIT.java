@@ -121,11 +121,24 @@ class MeetingChangesIT extends BrowserTest {
   void a_scrutineers_challenge_is_shown_where_the_panel_decides() {
     Page page = page();
     BrowserUser v = new BrowserUser(page, "mk-together");
+    v.signInAs("Grace Adeyemi");
+    String aCase =
+        v.refers(
+            "adult-rapid-review",
+            "cnwl",
+            BrowserUser.weekdaysAgo(6),
+            Map.of(
+                "subject", "adult",
+                "subject-name", "Adult Hazel",
+                "abuse", "suspected",
+                "died", "no",
+                "seriously-harmed", "yes",
+                "place", "our-area",
+                "care-needs", "yes",
+                "worked-together", "yes"));
+    v.does(aCase, "begin", BrowserUser.weekdaysAgo(5));
+    String meeting = v.schedulesMeeting(aCase, "recommendation");
     v.signInAs("Imran Qureshi");
-    v.open("/meetings");
-    page.locator("main a[href*='/meetings/lcrp/']").first().click();
-    String meeting = page.url();
-    String aCase = page.locator(".app-quorum__case a").first().getAttribute("href");
     page.navigate(aCase + "/scrutiny");
     v.answer("note", "challenge");
     v.answer("text", "Why was housing not asked?");
