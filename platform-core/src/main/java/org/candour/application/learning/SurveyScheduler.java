@@ -142,9 +142,9 @@ record SurveyScheduler(CommandRunner runner, QueryRunner queries, CaseFollowUp f
     }
     Optional<RequestContext.OpenedCase> opened = request.open(row.reference());
     opened.ifPresent(
-        course ->
+        found ->
             new LearningCommandHandler(
-                    new CommandContext(request, CommandOptions.now()), course, followUp)
+                    new CommandContext(request, CommandOptions.now()), found, followUp)
                 .handle(new LearningCommand.SendSurvey(survey.review(), survey.audience(), false)));
     return opened.isPresent();
   }
