@@ -133,7 +133,7 @@ occasions:
   appraised: { name: an appraisal began, review: appraisal }
   begun: { name: a review began, review: appraisal, step: begin }
 ladders:
-  up: { name: Up, rule: WS-A-01, rungs: [{ when: { fact: harmed }, who: director, within: 5 working days, rule: WS-A-01 }, { one of: [{ when: { fact: harmed }, who: board }, { who: manager }], within: 2 weeks, rule: WS-A-01 }], blocks: [{ steps: [later, { agree: agrees }], reviews: appraisal, opened by: [manager], unless: { fact: harmed }, rule: WS-A-01 }] }
+  up: { name: Up, rule: WS-A-01, rungs: [{ when: { fact: harmed }, who: director, within: 5 working days, including the day: yes, closed office days count: yes, rule: WS-A-01 }, { one of: [{ when: { fact: harmed }, who: board }, { who: manager }], within: 2 weeks, rule: WS-A-01 }], blocks: [{ steps: [later, { agree: agrees }], reviews: appraisal, opened by: [manager], unless: { fact: harmed }, rule: WS-A-01 }] }
 case duties:
   council-told:
     duty: Council told

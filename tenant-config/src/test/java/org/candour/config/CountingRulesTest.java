@@ -122,6 +122,34 @@ class CountingRulesTest {
   }
 
   @Test
+  void a_new_meeting_date_is_compared_with_a_fixed_clock_that_does_not_govern_yet() {
+    SmallFramework framework =
+        withLimits(
+            "earliest of: [{ within: 2 working days, of: planned meet }, { within: 15 days, of:"
+                + " referral }]",
+            "");
+    String given = "given: [" + REFER + ", { plan: meet, for: 2026-06-10 }]";
+
+    framework.assertExamplePasses(given, "then: { due: { NS-H-01: 2026-06-12 } }");
+    framework.assertExamplePasses(
+        given, "when: { plan: meet, for: 2026-06-15 }", "then: { marked: { note: none } }");
+    framework.assertExamplePasses(
+        given, "when: { plan: meet, for: 2026-06-16 }", "then: { marked: { note: NS-H-01 } }");
+  }
+
+  @Test
+  void an_escalation_stage_can_include_the_day() {
+    String stage = "rungs: [{ who: director }]";
+    String timed = "rungs: [{ who: director, within: 3 days, " + OWN_RULE;
+    String given = "given: [" + REFER + ", { do: notify }, { at: 2026-06-15, disagree: meet }]";
+
+    SmallFramework.with(stage, timed + " }]")
+        .assertExamplePasses(given, "then: { due: { NS-H-01: 2026-06-18 } }");
+    SmallFramework.with(stage, timed + ", including the day: yes }]")
+        .assertExamplePasses(given, "then: { due: { NS-H-01: 2026-06-17 } }");
+  }
+
+  @Test
   void a_duty_outside_a_review_cannot_count_closed_days_in_calendar_days() {
     assertThat(withDuty("within: 3 days, closed office days count: yes").errors())
         .extracting(FrameworkError::kind)

@@ -72,8 +72,8 @@ record MeetingDateAdvisor(RequestContext request) {
                 LondonTime.format(day)
                     + " leaves no time for “"
                     + due.stepName()
-                    + "”, which must follow the meeting"
-                    + due.day().map(last -> " by " + LondonTime.format(last)).orElse("")
+                    + "”, which must follow the meeting by "
+                    + LondonTime.format(due.day())
                     + ".")
         .distinct();
   }

@@ -3,7 +3,9 @@ package org.candour.engine.assessment;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import org.candour.domain.pathway.DeadlineAnchor;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.BlackoutDays;
@@ -28,6 +30,7 @@ import org.candour.domain.time.LondonTime;
  * @param barred the blackout days
  * @param met when it was met; empty until then
  * @param unassignedReason a message if no one holds the responsible role; otherwise empty
+ * @param clocks the running clocks of a limit that is the earliest of several; otherwise empty
  */
 public record StepDeadline(
     String review,
@@ -46,7 +49,15 @@ public record StepDeadline(
     Optional<LocalDate> extendedFrom,
     Optional<BlackoutDays> barred,
     Optional<EventTime> met,
-    Optional<String> unassignedReason) {
+    Optional<String> unassignedReason,
+    List<Clock> clocks) {
+  /** One of several clocks of a limit, and the deadline that it gives on its own. */
+  public record Clock(DeadlineAnchor anchor, DeadlineCalculation closes) {}
+
+  public StepDeadline {
+    clocks = List.copyOf(clocks);
+  }
+
   /** Creates a deadline that has not been met. */
   public StepDeadline(
       String review,
@@ -81,7 +92,8 @@ public record StepDeadline(
         extendedFrom,
         barred,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** Orders by due time, with undated deadlines last. */
@@ -116,7 +128,12 @@ public record StepDeadline(
 
   /** Returns a copy with the time at which it was met. */
   StepDeadline met(Optional<EventTime> when) {
-    return with(when, unassignedReason);
+    return with(when, unassignedReason, clocks);
+  }
+
+  /** Returns a copy with the running clocks of its limit. */
+  StepDeadline withClocks(List<Clock> running) {
+    return running.isEmpty() ? this : with(met, unassignedReason, running);
   }
 
   /**
@@ -177,7 +194,8 @@ public record StepDeadline(
         extendedFrom,
         barred,
         met,
-        unassignedReason);
+        unassignedReason,
+        clocks);
   }
 
   /**
@@ -190,10 +208,10 @@ public record StepDeadline(
 
   /** Returns a copy that notes if the responsible role is vacant. */
   StepDeadline owedBy(OwnerVacancyCheck vacancies) {
-    return isOpen() ? with(met, vacancies.vacancyMessage(responsibleParty)) : this;
+    return isOpen() ? with(met, vacancies.vacancyMessage(responsibleParty), clocks) : this;
   }
 
-  private StepDeadline with(Optional<EventTime> when, Optional<String> left) {
+  private StepDeadline with(Optional<EventTime> when, Optional<String> left, List<Clock> running) {
     return new StepDeadline(
         review,
         step,
@@ -211,7 +229,8 @@ public record StepDeadline(
         extendedFrom,
         barred,
         when,
-        left);
+        left,
+        running);
   }
 
   /** Describes how late it was met, or is now, in the unit of its limit. Empty if it is on time. */

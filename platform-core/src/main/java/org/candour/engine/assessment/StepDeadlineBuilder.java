@@ -213,7 +213,8 @@ record StepDeadlineBuilder(
             calculated.anchorPlace(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
             calculated.barred())
-        .met(status.met());
+        .met(status.met())
+        .withClocks(clock.runningClocks(limit.shape()));
   }
 
   /**

@@ -63,6 +63,18 @@ record TimeLimitCalculator(
         : others(shape, set);
   }
 
+  /** Returns the running clocks of a limit that is the earliest of several. */
+  List<StepDeadline.Clock> runningClocks(TimeLimitShape shape) {
+    if (!(shape instanceof TimeLimitShape.Earliest earliest)) {
+      return List.of();
+    }
+    List<StepDeadline.Clock> running = new ArrayList<>();
+    for (TimeLimitShape.Within one : earliest.of()) {
+      within(one).closes().ifPresent(at -> running.add(new StepDeadline.Clock(one.anchor(), at)));
+    }
+    return running;
+  }
+
   private CalculatedLimit others(TimeLimitShape shape, Optional<LocalDate> set) {
     if (shape instanceof TimeLimitShape.Ahead ahead) {
       return within(

@@ -173,6 +173,9 @@ final class EscalationForm extends BuilderForm {
         stage.set(
             "within",
             entries.text(row.field("within")).isEmpty() ? "" : entries.amount(row.field("within")));
+        if (entries.text(row.field("within")).isEmpty()) {
+          stage.set("including the day", "").set("closed office days count", "");
+        }
       }
       stages.add(stage.entries());
     }

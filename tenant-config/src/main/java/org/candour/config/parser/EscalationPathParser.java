@@ -8,6 +8,7 @@ import org.candour.config.yaml.YamlNode;
 import org.candour.config.yaml.YamlSection;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.time.Limit;
 
 /** Parses the escalation path for disagreements, level by level. */
 public final class EscalationPathParser {
@@ -55,8 +56,18 @@ public final class EscalationPathParser {
         s ->
             new EscalationPath.EscalationLevel(
                 routes(s),
-                s.optionalText("within").map(new TimeAmountParser(context)::amount),
+                timeAllowed(s),
                 context.rules().optionalRule(s)));
+  }
+
+  private Optional<Limit> timeAllowed(YamlSection rung) {
+    if (!rung.has("within")
+        && (rung.has("including the day") || rung.has("closed office days count"))) {
+      rung.reportError(Kind.MISSING, "within");
+    }
+    return rung.optionalText("within")
+        .map(new TimeAmountParser(context)::amount)
+        .map(amount -> TimeLimitParser.withCountedDays(rung, amount));
   }
 
   /** Parses a level's owner, or its alternative owners by kind of case. */
