@@ -664,6 +664,20 @@ examples:
       - { when: { do: referrer-told } }
       - { when: { do: family-told, by: partnership-chair }, then: { steps: { family-told: met } } }
 
+  nominee-tells-the-family:
+    name: The Independent Chair can give the task of notifying the family to the nominated senior professional
+    rules: [DU-K-06]
+    review: safeguarding-adult-review
+    facts: { born: 1950-01-01, incident-on: 2026-06-20, in-area: yes, adult-died: yes, adult-abuse: known, care-needs: yes, working-concern: yes }
+    given:
+      - { at: 2026-07-06, by: icb, refer: safeguarding-adult-review }
+      - { at: 2026-08-24, reach: sar-decision }
+      - { at: 2026-08-31, decide: sar-decision, option: sar, answers: { nominee-tells-family: yes } }
+    rows:
+      - { then: { steps: { family-told: not asked, family-told-by-nominee: open } } }
+      - { when: { by: nominated-professional, do: family-told-by-nominee }, then: { steps: { family-told-by-nominee: met } } }
+      - { when: { by: housing, do: family-told-by-nominee }, then: { refused: [DU-K-06] } }
+
   nothing-told-before-the-decision:
     name: Informing the referrer or family before the decision needs a reason, and terms of reference cannot be drafted yet
     rules: [DU-G-02]
@@ -901,7 +915,7 @@ examples:
 
   actions:
     name: The Board agrees the actions before the partnership takes them forward
-    rules: [DU-I-06, DU-N-01]
+    rules: [DU-A-05, DU-I-06, DU-N-01]
     from: with-the-board
     rows:
       - { when: { do: executive-oversight }, then: { refused: [DU-I-06] } }
@@ -1097,7 +1111,7 @@ examples:
 
   ratified:
     name: The Children's Partnership Group, not the Board, ratifies the audit of a child's case
-    rules: [DU-A-06, DU-I-10]
+    rules: [DU-A-05, DU-A-06, DU-I-10]
     from: reported-on-a-child
     rows:
       - { when: { decide: ratified-for-a-child, option: ratified, by: adults-board/members }, then: { refused: [DU-A-06] } }

@@ -21,13 +21,14 @@ changes: >-
   Agencies can give notice of a single-agency review.
   A date of becoming aware cannot be before the incident.
   A multi-agency audit can cover several children or adults, with one learning event, report and action plan.
+  The Independent Chair can ask a nominated senior professional to notify the family of a Safeguarding Adult Review.
 
 documents:
   Framework: DSPP Learning and Improvement Framework, 2020
   Working Together: Working Together to Safeguard Children
 
 national documents: [Working Together]
-national rules: [DU-E-02, DU-E-03, DU-H-01, DU-K-01, DU-K-02, DU-K-03]
+national rules: [DU-E-02, DU-E-03, DU-E-04, DU-E-05, DU-E-06, DU-H-01, DU-K-01, DU-K-02, DU-K-03, DU-P-05, DU-R-01]
 
 calendar:
   bank holidays: england-and-wales
@@ -67,6 +68,7 @@ posts:
   business-manager: { name: DSPP Business Manager, is: business-unit }
   partnership-chair: { name: Independent Chair, is: independent-chair }
   sar-panel-chair: { name: Chair of the SAR Panel }
+  nominated-professional: { name: Nominated senior professional of a statutory partner }
   sar-reviewer:
     name: Independent Reviewer
     per review: yes
@@ -90,6 +92,7 @@ outside:
   education-secretary: Secretary of State for Education
 
 facts:
+  nominee-tells-family: { name: "The nominated senior professional will notify the family, instead of the Independent Chair", takes: yes or no, personal: no }
   child-name: { name: Name of the child, takes: short text }
   born: { name: Date of birth, takes: date }
   incident-on: { name: Date of the incident, takes: date, event: the incident happened, personal: no }
@@ -1103,6 +1106,7 @@ reviews:
             cites: Framework, Adult Legislation
             level: refuse
           which-steps: { name: What other steps will be taken?, takes: text, for: other-steps, rule: DU-I-04 }
+          nominee-tells-family: { for: [sar, discretionary-sar] }
       referrer-told:
         duty: Referrer notified of the outcome
         task: Notify the referrer of the outcome
@@ -1122,12 +1126,24 @@ reviews:
         done: Family notified of the review
         who: partnership-chair
         for each: family member
+        when: { none of: [{ fact: nominee-tells-family, if not known: no }] }
         after: [{ sar-decision: [sar, discretionary-sar] }]
         rule: DU-H-11
         also carries: [DU-K-06]
         says: Once a review is agreed, the Independent Chair or a nominated senior professional from a statutory partner notifies the family.
         cites: Framework, Timescales
         level: remind
+        tells: the family
+        set by case: Once the review is agreed. The framework does not set a deadline.
+      family-told-by-nominee:
+        duty: Family notified by the nominated professional
+        task: Notify the family for the Independent Chair
+        done: Family notified by the nominated professional
+        who: nominated-professional
+        for each: family member
+        when: { fact: nominee-tells-family, if not known: no }
+        after: [{ sar-decision: [sar, discretionary-sar] }]
+        rule: DU-K-06
         tells: the family
         set by case: Once the review is agreed. The framework does not set a deadline.
       family-invited: { duty: Family invited to contribute, task: Invite the family to contribute, done: Family invited to contribute, who: business-manager, after: [{ sar-decision: [sar, discretionary-sar] }], rule: DU-S-02, for each: family member }

@@ -646,14 +646,14 @@ examples:
 
   final-report:
     name: The final report must include the improvements and the underlying reasons
-    rules: [KE-G-12, KE-E-14]
+    rules: [KE-G-12]
     from: notified
     given: [{ at: 2026-09-01, reach: final-report }]
     rows:
       - { when: { do: final-report }, then: { steps: { final-report: met } } }
       - { when: { do: final-report, without: improvements-summary }, then: { refused: [KE-G-12] } }
       - { when: { do: final-report, without: underlying-reasons }, then: { refused: [KE-G-12] } }
-      - { when: { do: final-report, answers: { errors-referred: The medical director. } }, then: { steps: { final-report: met } } }
+      - { when: { do: final-report, answers: { errors-found: no } }, then: { steps: { errors-passed-on: not asked } } }
 
   not-before-a-reviewer:
     name: There is no final report before a reviewer is commissioned, and no recommendation before the report
@@ -867,7 +867,7 @@ examples:
 
   published-unless:
     name: The report is published, or the partners record why not and which improvements will be published
-    rules: [KE-P-01, KE-P-02, KE-P-05, KE-G-10, KE-P-07]
+    rules: [KE-K-05, KE-P-01, KE-P-02, KE-P-05, KE-G-10, KE-P-07]
     from: report-finished
     rows:
       - { when: { decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse], without: [why-no-report, improvements-published] }, then: { steps: { publication: met, publication-told: open, published: open }, tells: { publication-told: [Child Safeguarding Practice Review Panel] } } }
@@ -1059,3 +1059,45 @@ examples:
     given: [{ at: 2026-03-02, by: partnership-scrutineer, refer: decision-audit }]
     when: { by: partnership-scrutineer, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  errors-passed-on:
+    name: Errors or violations that a review finds are passed to those accountable
+    rules: [KE-E-14]
+    from: notified
+    given: [{ at: 2026-09-01, reach: final-report }, { do: final-report, answers: { errors-found: yes } }]
+    rows:
+      - { then: { steps: { errors-passed-on: open } } }
+      - { when: { do: errors-passed-on, answers: { errors-referred: The medical director. } }, then: { steps: { errors-passed-on: met }, marked: { note: none } } }
+      - { when: { do: errors-passed-on, without: errors-referred }, then: { marked: { note: [KE-E-14] } } }
+
+  commissioning-told:
+    name: The national Panel is told when the Practice Review Group decides to hold a practice review
+    rules: [KE-K-05]
+    from: below-notification-referred
+    rows:
+      - { when: { decide: decision, option: lcspr, present: [practice-review-group/health] }, then: { steps: { commissioning-told: open }, tells: { commissioning-told: [Child Safeguarding Practice Review Panel] } } }
+      - { when: { decide: decision, option: alternative, present: [practice-review-group/health] }, then: { steps: { commissioning-told: not asked } } }
+
+  an-agency-without-a-lead:
+    name: An agency without a strategic safeguarding lead is flagged
+    rules: [KE-A-07]
+    from: notified
+    absent: [strategic-safeguarding-lead]
+    when: { appoint: ann, agency: kent-police, post: strategic-safeguarding-lead }
+    then: { unheld: { strategic-safeguarding-lead: [county-council, icb, hospitals, community-health, mental-health, general-practice, education, district-councils, probation, youth-justice] } }
+
+  lawful-basis:
+    name: A request for agency summaries can record its lawful basis
+    rules: [KE-L-10]
+    from: notified
+    when: { do: summaries-requested, answers: { lawful-basis: Section 16H of the Children Act 2004. } }
+    then: { steps: { summaries-requested: met } }
+
+  framework-updated:
+    name: An update to the framework is endorsed by the Executive Board
+    rules: [KE-U-01]
+    review: framework-update
+    given: [{ at: 2026-03-02, by: partnership-manager, refer: framework-update }, { do: update-drafted }]
+    rows:
+      - { when: { by: board-chair, decide: update-endorsed, option: endorsed }, then: { steps: { update-endorsed: met } } }
+      - { when: { by: partnership-scrutineer, decide: update-endorsed, option: endorsed }, then: { refused: [KE-U-01] } }

@@ -16,13 +16,15 @@ changes: >-
   An alternative learning review is commissioned, overseen and published in the same way as a practice review, without the 6-month limit.
   Any agency can refer a case to the Practice Review Group. The group records the method for each review.
   A date of becoming aware cannot be before the incident.
+  The national Panel is told when the Practice Review Group commissions a practice review. Errors that a review finds are passed on.
+  Each agency can name its strategic safeguarding lead. A request can give its lawful basis. Updates to the framework have a register.
 
 documents:
   Framework: KSCMP Practice Improvement Framework, 2020
   Working Together: Working Together to Safeguard Children
 
 national documents: [Working Together]
-national rules: [KE-E-05, KE-E-06, KE-F-01, KE-H-01, KE-H-07, KE-K-05, KE-K-06]
+national rules: [KE-E-01, KE-E-04, KE-E-05, KE-E-06, KE-F-01, KE-G-12, KE-H-01, KE-H-07, KE-K-05, KE-K-06, KE-L-12, KE-P-01, KE-P-02, KE-P-04, KE-R-01]
 
 calendar:
   bank holidays: england-and-wales
@@ -69,6 +71,13 @@ posts:
     says: Each agency has a single point of contact for practice reviews. The request goes to that person.
     cites: Framework, Timetable
     level: remind
+  strategic-safeguarding-lead:
+    name: strategic safeguarding lead
+    in every agency: yes
+    rule: KE-A-07
+    says: Each agency has a strategic safeguarding lead, with whom disputes about information requests are resolved.
+    cites: Framework, Information sharing
+    level: remind
   director-integrated: { name: Director of Integrated Children's Services (social work lead), agency: county-council }
   detective-superintendent: { name: "Detective Superintendent, Protecting Vulnerable People", agency: kent-police }
   detective-chief-inspector: { name: "Detective Chief Inspector, Protecting Vulnerable People", agency: kent-police }
@@ -113,6 +122,7 @@ facts:
   several-areas: { name: "More than one local authority, police or health area was involved", takes: yes or no, personal: no }
   information-refused: { name: An agency disputes a formal request for information or has not complied with it, takes: yes or no, personal: no }
   institutional-setting: { name: The case raises safeguarding issues in an institutional setting, hint: "This includes children's homes, secure children's homes, other residential settings, custody and any other place of detention.", takes: yes or no, personal: no }
+  errors-found: { name: The review found actual or potential errors or violations, takes: yes or no, personal: no }
   panel-response:
     name: The national Panel's response to the decision
     one of: { agrees: It agrees, disagrees: It disagrees, more-information: It asks for more information }
@@ -336,8 +346,10 @@ reviews:
         needed until: decision
         requests: agency-summaries
         rule: KE-A-05
-        also carries: [KE-L-05]
+        also carries: [KE-L-05, KE-L-10]
         tells: [practice-review-contact]
+        asks:
+          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs.", takes: text }
         limits:
           - rule: KE-H-02
             says: The Partnership Team sends the request on day 1, on receipt of the notification.
@@ -400,7 +412,7 @@ reviews:
             cites: Framework, Initial scoping
             level: refuse
             assumed: The Partnership Team decides this with the chair of the Rapid Review Group.
-          sharing-decision: { name: "Why are you sharing this, and is it with or without consent?", hint: "Share only what is needed, and separate fact from opinion. Tell the person if it is safe to do so.", takes: text, for: summary }
+          sharing-decision: { name: "Why are you sharing this, and is it with or without consent?", hint: "Share only what is needed, and separate fact from opinion. Check that it is about the right person, and send it only through this service. Tell the person if it is safe to do so.", takes: text, for: summary }
         limits:
           - rule: KE-H-03
             says: Agencies return their summaries within 9 days, by day 10.
@@ -745,6 +757,8 @@ reviews:
         rule: KE-G-11
         needed until: report-sign-off
         requests: imrs-returned
+        asks:
+          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs.", takes: text }
         set by case: The policy does not set a deadline.
       imrs-returned:
         duty: Management review returned
@@ -830,7 +844,18 @@ reviews:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
           childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
-          errors-referred: { name: "Who was told of any errors or violations that the review found?", hint: "A review does not hold anyone to account. Pass these to the agency's own lines of accountability.", takes: text }
+          errors-found: {}
+        set by case: The framework does not set a deadline.
+      errors-passed-on:
+        duty: Errors or violations passed on
+        task: Pass the errors or violations to those accountable
+        done: Errors or violations passed on
+        who: partnership-manager
+        when: { fact: errors-found, if not known: no }
+        after: [final-report]
+        rule: KE-E-14
+        asks:
+          errors-referred: { name: Who was told?, hint: "A review does not hold anyone to account. Use the agency's own lines of accountability, or the regulator.", takes: text, rule: KE-E-14 }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
@@ -1189,6 +1214,16 @@ reviews:
             rule: KE-E-11
           reasons: { name: What are the reasons for the decision?, takes: text, rule: KE-I-08 }
           why-no-more-learning: { name: Why is there no further learning to be gained?, takes: text, for: [alternative, none], rule: KE-I-05 }
+      commissioning-told:
+        duty: National Panel notified of the decision to hold a practice review
+        task: Notify the national Panel of the practice review
+        done: National Panel notified of the practice review
+        who: partnership-manager
+        after: [{ decision: lcspr }]
+        newly required: yes
+        rule: KE-K-05
+        tells: national-panel
+        set by case: The framework does not set a deadline.
       reviewer-commissioned:
         duty: Reviewer commissioned
         task: Commission a reviewer
@@ -1277,6 +1312,8 @@ reviews:
         rule: KE-G-11
         needed until: report-sign-off
         requests: imrs-returned
+        asks:
+          lawful-basis: { name: "What is the lawful basis for this request?", hint: "Consider information law and the Information Commissioner's guidance. Ask only for what the review needs.", takes: text }
         set by case: The policy does not set a deadline.
       imrs-returned:
         duty: Management review returned
@@ -1359,7 +1396,18 @@ reviews:
           improvements-summary: { name: What improvements does the report recommend?, takes: text, rule: KE-G-12 }
           underlying-reasons: { name: What systemic or underlying reasons does the report identify?, takes: text, rule: KE-G-12 }
           childs-perspective: { name: How does the report reflect the account of the child's experience?, takes: text, rule: KE-S-04, newly required: yes }
-          errors-referred: { name: "Who was told of any errors or violations that the review found?", hint: "A review does not hold anyone to account. Pass these to the agency's own lines of accountability.", takes: text }
+          errors-found: {}
+        set by case: The framework does not set a deadline.
+      errors-passed-on:
+        duty: Errors or violations passed on
+        task: Pass the errors or violations to those accountable
+        done: Errors or violations passed on
+        who: partnership-manager
+        when: { fact: errors-found, if not known: no }
+        after: [final-report]
+        rule: KE-E-14
+        asks:
+          errors-referred: { name: Who was told?, hint: "A review does not hold anyone to account. Use the agency's own lines of accountability, or the regulator.", takes: text, rule: KE-E-14 }
         set by case: The framework does not set a deadline.
       recommendations-made:
         duty: Recommendations agreed
@@ -1657,6 +1705,39 @@ reviews:
         rule: KE-O-03
         makes: survey of managers
 
+  framework-update:
+    name: Update to the framework
+    concept: policy review
+    rule: KE-U-01
+    matter: yes
+    reference prefix: UPDATE
+    register: Updates to the framework
+    referral:
+      rule: KE-U-01
+      by: partnership-manager
+      asks:
+        update-reason: { name: What has changed in national guidance or good practice?, takes: text, rule: KE-U-01 }
+    steps:
+      update-drafted:
+        duty: Updated framework attached
+        task: Attach the updated framework
+        done: Updated framework attached
+        who: partnership-manager
+        phase: Drafting
+        rule: KE-U-01
+        asks: { updated-framework: { name: Updated framework, takes: document, rule: KE-U-01 } }
+      update-endorsed:
+        decision: Executive Board's endorsement
+        task: Record the Executive Board's endorsement
+        done: Executive Board's decision recorded
+        who: board-chair
+        phase: Awaiting endorsement
+        after: [update-drafted]
+        rule: KE-U-01
+        options: { endorsed: Endorsed, amend: { name: Send it back for changes, reopens: update-drafted } }
+        if they disagree: not set
+        asks: { updated-framework: { name: Updated framework, takes: document, rule: KE-U-01, signs off: update-drafted } }
+
   board-action-log:
     name: Board action log
     concept: meeting actions
@@ -1780,6 +1861,7 @@ rules:
   - { rule: KE-P-07, says: "The national Panel is told of the decision on publication.", cites: "Framework, Strategic leadership and governance", level: inform }
   - { rule: KE-M-02, says: "Papers are shared before the meeting where possible, but may be tabled.", cites: "Framework, Documentation", level: inform }
   - { rule: KE-L-11, says: "Agencies share only what is needed, separate fact from opinion, share securely and record their reasons.", cites: "Framework, Information Sharing", level: inform }
+  - { rule: KE-L-10, says: "When they request information, the safeguarding partners consider information law and the Information Commissioner's guidance.", cites: "Framework, Information Sharing", level: inform }
   - { rule: KE-L-08, says: "Information about a child or their family may be shared without consent where necessary.", cites: "Framework, Information Sharing", level: inform }
   - { rule: KE-L-07, says: "The safeguarding partners have formal authority to request information for a review.", cites: "Framework, Information Sharing", level: inform }
   - { rule: KE-J-03, says: "The safeguarding partners may take legal action if information is withheld without good reason.", cites: "Framework, Information Sharing", level: inform }
@@ -1787,7 +1869,7 @@ rules:
   - { rule: KE-G-10, says: "The Rapid Review Group commissions and oversees practice reviews and alternative learning reviews.", cites: "Framework, Strategic leadership and governance", level: inform }
   - { rule: KE-F-05, says: "Others with functions relating to children should tell the safeguarding partners of any incident that may need a review.", cites: "Framework, Duty to notify", level: inform }
   - { rule: KE-F-04, says: "Cases that need no notification to the national Panel are also referred online.", cites: "Framework, Criteria", level: inform }
-  - { rule: KE-E-14, says: "Reviews are for learning. Any errors or violations that they find go to the proper lines of accountability.", cites: "Framework, Purpose", level: inform }
+  - { rule: KE-E-14, says: "Reviews are for learning. Any errors or violations that they find go to the proper lines of accountability.", cites: "Framework, Purpose", level: warn }
   - { rule: KE-E-13, says: "A rapid review can lead to a practice review, an alternative learning review or a recommendation for a national review.", cites: "Framework, Rapid Review meeting", level: inform }
   - { rule: KE-E-09, says: "A case of local importance, such as good practice, poor practice or a near miss, may also have a practice review.", cites: "Framework, Criteria", level: inform }
   - { rule: KE-A-06, says: "The partnership has an Independent Scrutineer.", cites: "Framework, Decision making", level: inform }
@@ -1807,6 +1889,6 @@ rules:
   - { rule: KE-L-09, says: "A request for health records covers all care commissioned by the NHS.", cites: "Framework, Information Sharing", level: inform }
   - { rule: KE-Q-03, says: "The Rapid Review Group monitors the progress and quality of reviews.", cites: "Framework, Strategic leadership and governance", level: inform }
   - { rule: KE-R-02, says: "The partnership makes the best use of its people and money.", cites: "Framework, Introduction", level: inform }
-  - { rule: KE-U-01, says: "The Executive Board endorses the framework. It is updated when national guidance or good practice changes.", cites: "Framework, About this guidance", level: inform }
+  - { rule: KE-U-01, says: "The Executive Board endorses the framework. It is updated when national guidance or good practice changes.", cites: "Framework, About this guidance", level: refuse, assumed: "The Chair of the Executive Board records its endorsement. The framework sets no review date." }
   - { rule: KE-U-02, says: "The framework lists who it is for and the national guidance that it draws on.", cites: "Framework, About this guidance", level: inform }
   - { rule: KE-U-03, says: "Responsibility for learning is both national and local. Reviews take a systems approach and depend on shared information.", cites: "Framework, Introduction", level: inform }

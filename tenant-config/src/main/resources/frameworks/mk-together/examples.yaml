@@ -2597,3 +2597,47 @@ examples:
       - { then: { steps: { audit-findings: waits }, due: { MK-T-02: 2026-06-30 } } }
       - { when: { by: probation, do: self-assessments }, then: { steps: { audit-findings: open } } }
       - { when: { do: moderated }, then: { steps: { audit-findings: open } } }
+
+  rough-sleeping-lead:
+    name: The named member for rough sleeping is the council's Director of Adult Services
+    rules: [MK-A-03]
+    rows:
+      - { when: { appoint: ann, agency: mkcc, post: director-adults } }
+      - { when: { appoint: ann, agency: bucks-fire, post: director-adults }, then: { refused: [MK-A-03] } }
+
+  chair-rotation:
+    name: Rotation of the chair is due two years after it was last considered
+    rules: [MK-B-02]
+    when: { at: 2025-08-04, fulfil: { chair-rotation: 2025-01-15 } }
+    then: { duties: { chair-rotation: by 2027-01-15 } }
+
+  membership-reviewed:
+    name: The Community Safety Partnership reviews its membership each year
+    rules: [MK-A-23]
+    rows:
+      - { when: { at: 2025-08-04, fulfil: { membership-reviewed: 2024-11-12 } }, then: { duties: { membership-reviewed: by 2025-12-31 } } }
+      - { when: { at: 2025-08-04, fulfil: { membership-reviewed: 2025-07-15 } }, then: { duties: { membership-reviewed: kept } } }
+
+  sub-committee-set-up:
+    name: The Community Safety Partnership sets up a sub-committee and states its purpose
+    rules: [MK-A-35]
+    review: community-safety-sub-committee
+    rows:
+      - { when: { by: csp/health, refer: community-safety-sub-committee }, then: { steps: { sub-committee-ended: open } } }
+      - { when: { by: csp/health, refer: community-safety-sub-committee, without: sub-committee-purpose }, then: { refused: [MK-A-35] } }
+      - { when: { by: delivery/hospital, refer: community-safety-sub-committee }, then: { refused: [MK-A-35] } }
+
+  protocol-signed-by-all:
+    name: An information sharing protocol is outstanding until all five responsible authorities have signed it
+    rules: [MK-L-04]
+    review: information-sharing-protocol
+    given:
+      - { at: 2026-03-02, by: mk-together-team, refer: information-sharing-protocol }
+      - { do: protocol-attached }
+      - { by: mkcc, do: protocol-signed, answer: signed }
+      - { by: icb, do: protocol-signed, answer: signed }
+      - { by: tvp, do: protocol-signed, answer: signed }
+      - { by: bucks-fire, do: protocol-signed, answer: signed }
+    rows:
+      - { then: { steps: { protocol-signed: open } } }
+      - { when: { by: probation, do: protocol-signed, answer: signed }, then: { steps: { protocol-signed: met } } }

@@ -19,13 +19,16 @@ changes: >-
   Three more relevant agencies are added. An agency whose own review meets a threshold is asked to refer the case.
   A date of becoming aware cannot be before the incident.
   Multi-agency audits are added. The Section 11 audit has graded standards, which are moderated.
+  Information sharing protocols and the Community Safety Partnership's sub-committees have registers. There are reminders to review that
+  partnership's membership and to rotate the Safeguarding Partnership's chair.
 
 documents:
   Domestic abuse guidance: Home Office statutory guidance on domestic homicide reviews
   Handbook: MK Together Partnership Handbook, October 2024
   Thresholds: MK Together Collaborative Learning Threshold and Process Document
 
-national rules: [MK-E-02, MK-H-02, MK-H-06, MK-H-15, MK-K-01, MK-K-04, MK-K-05, MK-K-08, MK-K-09, MK-P-02]
+national documents: [Domestic abuse guidance]
+national rules: [MK-E-01, MK-E-02, MK-E-04, MK-E-05, MK-E-07, MK-F-01, MK-H-02, MK-H-06, MK-H-15, MK-K-01, MK-K-04, MK-K-05, MK-K-08, MK-K-09, MK-P-02]
 
 calendar:
   bank holidays: england-and-wales
@@ -49,6 +52,7 @@ tags:
   councillor: councillors
   business-unit: the business unit
   scrutineer: the scrutineer
+  rough-sleeping-lead: the named member for rough sleeping
 
 agencies:
   mkcc: { name: Milton Keynes City Council, is: [local-authority, safeguarding-partner, responsible-authority] }
@@ -77,7 +81,14 @@ posts:
   safeguarding-scrutineer: { name: Independent Safeguarding Scrutineer, is: scrutineer }
   mkcc-chief-executive: { name: "Chief Executive, Milton Keynes City Council", agency: mkcc }
   director-children: { name: Director of Children's Services, agency: mkcc }
-  director-adults: { name: Director of Adult Services, agency: mkcc }
+  director-adults:
+    name: Director of Adult Services
+    agency: mkcc
+    is: rough-sleeping-lead
+    rule: MK-A-03
+    says: The council's Director of Adult Services is the partnership's named member for rough sleeping.
+    cites: Handbook, Specified roles
+    level: refuse
   director-public-health: { name: Director of Public Health, agency: mkcc }
   director-customer: { name: Director of Customer and Community Services, agency: mkcc }
   safeguarding-and-quality: { name: Safeguarding and Quality team, agency: mkcc }
@@ -286,6 +297,16 @@ bodies:
       training: { name: Training and workforce, rule: MK-D-18, also carries: MK-O-07, says: Training and workforce is a standing agenda item., cites: "Handbook, Training", level: refuse }
     duties:
       yearly-contributions: { duty: Agency contributions agreed for the year, who: mk-together-team, opens: agency-contributions, rule: MK-R-01, at least: 1, in each: year }
+      chair-rotation:
+        duty: Rotation of the chair considered
+        who: mktsp
+        rule: MK-B-02
+        says: The chair rotates between the Delegated Safeguarding Partners, normally after two years.
+        cites: Handbook, Safeguarding Partnership terms of reference
+        level: remind
+        assumed: The handbook does not say when the chair's term began. The first two years run from the start of this policy, and later ones from the last rotation or decision to continue.
+        every: 24 months
+        from the last time: yes
       scrutineer-one-to-ones:
         duty: One-to-one meetings held with key members
         opens: scrutiny-work-diary
@@ -610,6 +631,17 @@ bodies:
         public: no
         because: individuals could be identified
         lists: { review: domestic-homicide-rapid-review, step: final-report }
+    duties:
+      membership-reviewed:
+        duty: Membership reviewed for the skills needed
+        who: csp
+        rule: MK-A-23
+        says: The Community Safety Partnership reviews its membership regularly, to make sure that it has the skills it needs.
+        cites: Handbook, Community Safety Partnership terms of reference
+        level: remind
+        assumed: The handbook says regularly. We have assumed once a year.
+        at least: 1
+        in each: year
     meets in public: { rule: MK-D-08, says: "Meetings are held in public and streamed online. The public send their questions in advance.", cites: "Handbook, Community Safety Partnership terms of reference", level: refuse }
 
   hcp:
@@ -3194,6 +3226,63 @@ reviews:
         options: { finished: { name: It has finished, closes: yes }, continues: { name: It continues, reopens: end-report } }
         if they disagree: not set
         asks: { group-ends: { name: End date, takes: date, personal: no, for: continues, rule: MK-N-12 } }
+
+  community-safety-sub-committee:
+    name: Community safety sub-committee or working group
+    concept: task group
+    rule: MK-A-35
+    says: The Community Safety Partnership sets up standing sub-committees or working groups as appropriate.
+    cites: Handbook, Community Safety Partnership terms of reference
+    level: refuse
+    assumed: The group is recorded in a register. If it needs its own meetings in Candour, add it to this policy.
+    matter: yes
+    reference prefix: CSG
+    register: Community safety sub-committees
+    referral:
+      rule: MK-A-35
+      by: [csp, mk-together-team]
+      asks:
+        sub-committee-purpose: { name: Purpose, takes: text, rule: MK-A-35 }
+        sub-committee-members: { name: Chair and members, hint: Give roles or agencies., takes: text }
+    steps:
+      sub-committee-ended:
+        duty: End of the group recorded
+        task: Record when the group ends
+        done: End of the group recorded
+        who: mk-together-team
+        phase: Standing
+        rule: MK-A-35
+
+  information-sharing-protocol:
+    name: Information sharing protocol
+    concept: protocol
+    rule: MK-L-04
+    says: Suitable information sharing protocols are in place, signed by all the responsible authorities.
+    cites: Handbook, MK Together
+    level: remind
+    matter: yes
+    reference prefix: ISP
+    register: Information sharing protocols
+    referral: { rule: MK-L-04, by: mk-together-team }
+    steps:
+      protocol-attached:
+        duty: Protocol attached
+        task: Attach the protocol
+        done: Protocol attached
+        who: mk-together-team
+        phase: Drafting
+        rule: MK-L-04
+        asks: { protocol-text: { name: Protocol, takes: document, rule: MK-L-04, linked from: [protocol-signed] } }
+      protocol-signed:
+        duty: Protocol signed
+        task: Sign the information sharing protocol
+        done: Protocol signed
+        who: every responsible-authority
+        phase: Awaiting signatures
+        after: [protocol-attached]
+        rule: MK-L-04
+        answers: { signed: Signed }
+        asks: { protocol-signatory: { name: Who signed it for your agency?, takes: short text, for: signed, rule: MK-L-04 } }
 
   agency-inspection:
     name: Agency inspection

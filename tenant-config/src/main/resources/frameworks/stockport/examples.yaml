@@ -80,7 +80,8 @@ examples:
       - { facts: { case-kind: other }, then: { tests: { ST-E-03: no } } }
 
   seats:
-    name: Who sits on the panel and on the Board
+    name: Who sits on the panel, the Board and its four sub groups
+    rules: [ST-A-06]
     review: case-referral
     then:
       seats:
@@ -88,6 +89,8 @@ examples:
         safeguarding-board: [members x30]
         audit-and-monitoring: [members x20]
         quality-assurance: [members x20]
+        implementation-sub-group: [members x20]
+        training-sub-group: [members x20]
 
   who-is-appointed:
     name: Group members and role holders must come from the relevant agency

@@ -15,13 +15,14 @@ changes: >-
   Referrals have optional questions on present safety and parallel proceedings, for the front sheet of the pack.
   A consideration panel meets if the Head of Safeguarding chaired the first panel. A Serious Case Review follows if the national panel
   overturns a decision. Cases are due at the next panel, and chronologies on the date that was circulated.
-  Audits of several cases are added.
+  Audits of several cases are added. The Implementation and Training Sub Groups can have members and meetings.
 
 documents:
   Policy: Learning and Improvement Panel policy, April 2014
   Working Together: Working Together to Safeguard Children
 
-national rules: [ST-K-01, ST-K-02]
+national documents: [Working Together]
+national rules: [ST-K-01, ST-K-02, ST-R-01]
 
 calendar:
   bank holidays: england-and-wales
@@ -193,6 +194,24 @@ bodies:
 
   quality-assurance:
     name: Quality Assurance and Performance Sub Group
+    rule: ST-A-06
+    seats:
+      members: { name: Member of the sub group, places: 20 }
+    chair: not set
+    quorum: not set
+    decides by: not set
+
+  implementation-sub-group:
+    name: Implementation Sub Group
+    rule: ST-A-06
+    seats:
+      members: { name: Member of the sub group, places: 20 }
+    chair: not set
+    quorum: not set
+    decides by: not set
+
+  training-sub-group:
+    name: Training Sub Group
     rule: ST-A-06
     seats:
       members: { name: Member of the sub group, places: 20 }
@@ -994,7 +1013,7 @@ reviews:
         says: The Implementation Sub Group spreads the learning.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
-        tells: [Implementation Sub Group]
+        tells: implementation-sub-group
       training-sub-told:
         duty: Learning passed to the Training Sub Group
         task: Pass the learning to the Training Sub Group
@@ -1006,7 +1025,7 @@ reviews:
         says: The Training Sub Group spreads the learning through training.
         cites: Policy, Process for Multi-Agency Learning Review
         level: remind
-        tells: [Training Sub Group]
+        tells: training-sub-group
       action-plan-circulated:
         duty: Action plan circulated
         task: Circulate the action plan

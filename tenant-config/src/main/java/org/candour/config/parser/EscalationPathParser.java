@@ -55,9 +55,7 @@ public final class EscalationPathParser {
         context.frameworkErrors(),
         s ->
             new EscalationPath.EscalationLevel(
-                routes(s),
-                timeAllowed(s),
-                context.rules().optionalRule(s)));
+                routes(s), timeAllowed(s), context.rules().optionalRule(s)));
   }
 
   private Optional<Limit> timeAllowed(YamlSection rung) {
