@@ -77,8 +77,31 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
         clashes.computeIfAbsent(conflictPath.get(), at -> clash(at, newest, yamlLayout));
       }
     }
+    for (String asks : insertedQuestions(base, yamlLayout, nonConflicting)) {
+      if (yamlEdits.stream().allMatch(other -> overlap(asks, other.affectedPath()).findAny().isEmpty())) {
+        nonConflicting.removeIf(edit -> within(edit.affectedPath(), asks));
+        nonConflicting.add(new YamlEdit.Put(asks, yamlLayout.value(asks).orElseThrow()));
+      }
+    }
     return new ThreeWayMerge(
         BatchEditor.apply(newest, nonConflicting), List.copyOf(clashes.values()));
+  }
+
+  /**
+   * Returns the forms in which a question was added above an existing one. An addition appends, so
+   * only replacing all the questions keeps their order.
+   */
+  private static List<String> insertedQuestions(YamlLayout base, YamlLayout mine, List<YamlEdit> edits) {
+    return edits.stream()
+        .flatMap(edit -> edit instanceof YamlEdit.Add add ? Stream.of(add.path()) : Stream.empty())
+        .filter(path -> path.endsWith(".asks"))
+        .distinct()
+        .filter(
+            path ->
+                base.value(path).orElse("") instanceof Map<?, ?> before
+                    && mine.value(path).orElse("") instanceof Map<?, ?> now
+                    && now.keySet().stream().dropWhile(before::containsKey).anyMatch(before::containsKey))
+        .toList();
   }
 
   private static Conflict clash(String at, YamlLayout newest, YamlLayout yamlLayout) {

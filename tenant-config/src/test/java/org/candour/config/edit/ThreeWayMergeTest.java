@@ -1,5 +1,6 @@
 package org.candour.config.edit;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -27,6 +28,19 @@ class ThreeWayMergeTest {
     assertEquals(
         theirText.replace("a]", "a, b]").replace("two: { name: Second }", "three: {}"),
         merge.text());
+  }
+
+  @Test
+  void anInsertedQuestionKeepsItsPlaceUnlessBothChangedTheForm() {
+    String base = "name: Ours\nstep:\n  asks:\n    last: { name: Last }\n";
+    String mine = base.replace("    last", "    first: { name: First }\n    last");
+
+    String merged = ThreeWayMerge.of(base, base.replace("Ours", "Theirs"), mine).text();
+    ThreeWayMerge both = ThreeWayMerge.of(base, base.replace("Last", "Final"), mine);
+
+    assertThat(merged).containsSubsequence("Theirs", "First", "Last");
+    assertThat(both.clashes()).isEmpty();
+    assertThat(both.text()).contains("First", "Final");
   }
 
   @Test
