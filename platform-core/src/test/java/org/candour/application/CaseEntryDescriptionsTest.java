@@ -148,44 +148,51 @@ class CaseEntryDescriptionsTest {
       59 Mo Field asked to write “analysis” by 20 March 2026
       60 Figures frozen for approval
       61 Version 2 of a document sent for comment | Sent to Review Panel. Comments close on 20 March 2026.
-      62 Comment on version 2 of a document: Northshire Police
-      63 Comment on a document accepted | It answers entry 7.
-      64 Family contact named | Mo Field.
-      65 Contact details recorded | Sam Reed (father).
-      66 Contact recorded: Return what you hold | Sam Reed (father).
-      67 Contact noted
-      68 Promise made to the family, due 1 April 2026 | Sam Reed (father).
-      69 Promise to the family closed | Sam Reed (father).
-      70 Recommendation 1 superseded | Recommendation 2 replaces it.
-      71 Measure set for action 1
-      72 Impact check booked for action 1 | Due 1 April 2026.
-      73 Impact of action 1 checked | Too early to say. Check again by 1 April 2026.
-      74 Candidate for reviewer recorded | Quote: £1,200.50.
-      75 Candidate appointed to this review
-      76 Invoice recorded | £300.25.
-      77 Written request sent to the reviewer | Reply due by 1 April 2026.
-      78 Reviewer replied to a written request
-      79 Reviewer’s appointment ended
-      80 Publication prepared
-      81 Publication sent to Mo Field for confirmation | Details of the case that the search \
+      62 Audit questions set
+      63 Subject 1 recorded
+      64 Subject 1 removed from the audit
+      65 Audit form received: Northshire Police, Subject 1
+      66 Grades moderated: Northshire Police
+      67 Urgent concern raised: Northshire Police, Subject 1
+      68 Urgent concern updated | It was raised in entry 7.
+      69 Comment on version 2 of a document: Northshire Police
+      70 Comment on a document accepted | It answers entry 7.
+      71 Family contact named | Mo Field.
+      72 Contact details recorded | Sam Reed (father).
+      73 Contact recorded: Return what you hold | Sam Reed (father).
+      74 Contact noted
+      75 Promise made to the family, due 1 April 2026 | Sam Reed (father).
+      76 Promise to the family closed | Sam Reed (father).
+      77 Recommendation 1 superseded | Recommendation 2 replaces it.
+      78 Measure set for action 1
+      79 Impact check booked for action 1 | Due 1 April 2026.
+      80 Impact of action 1 checked | Too early to say. Check again by 1 April 2026.
+      81 Candidate for reviewer recorded | Quote: £1,200.50.
+      82 Candidate appointed to this review
+      83 Invoice recorded | £300.25.
+      84 Written request sent to the reviewer | Reply due by 1 April 2026.
+      85 Reviewer replied to a written request
+      86 Reviewer’s appointment ended
+      87 Publication prepared
+      88 Publication sent to Mo Field for confirmation | Details of the case that the search \
       found: 2. Parts that it could not check: 1.
-      82 Publication returned for changes
-      83 Publication confirmed by a second person
-      84 Published on the public page
-      85 Publication to stay public after the case is erased
-      86 Publication withdrawn urgently
-      87 Finding recorded
-      88 Themes of a finding confirmed | Themes: Neglect. Something to improve, found before. Not shared beyond the review.
-      89 Themes of a recommendation confirmed | Themes: Neglect.
-      90 Bulletin sent | Sent to: Northshire Police.
-      91 Learning event arranged for 1 April 2026 | Invited: Northshire Police.
-      92 Attendee named for Northshire Police | Role: Auditor.
-      93 Attendance at a learning event recorded | Attended: Northshire Police.
-      94 Learning shared by Northshire Police | Staff were briefed on 2 April 2026.
-      95 Learning event cancelled
-      96 Findings linked to the course | Number linked: 1.
-      97 Participant added
-      98 Survey sent to the managers who had not answered
+      89 Publication returned for changes
+      90 Publication confirmed by a second person
+      91 Published on the public page
+      92 Publication to stay public after the case is erased
+      93 Publication withdrawn urgently
+      94 Finding recorded
+      95 Themes of a finding confirmed | Themes: Neglect. Something to improve, found before. Not shared beyond the review.
+      96 Themes of a recommendation confirmed | Themes: Neglect.
+      97 Bulletin sent | Sent to: Northshire Police.
+      98 Learning event arranged for 1 April 2026 | Invited: Northshire Police.
+      99 Attendee named for Northshire Police | Role: Auditor.
+      100 Attendance at a learning event recorded | Attended: Northshire Police.
+      101 Learning shared by Northshire Police | Staff were briefed on 2 April 2026.
+      102 Learning event cancelled
+      103 Findings linked to the course | Number linked: 1.
+      104 Participant added
+      105 Survey sent to the managers who had not answered
       """;
 
   private static List<JournalEvent> events() {

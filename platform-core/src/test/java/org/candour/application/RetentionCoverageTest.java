@@ -35,7 +35,7 @@ class RetentionCoverageTest {
       ConflictDeclared ConflictEnded DecisionMade DisagreementEscalated DisagreementRaised
       DisagreementSettled EndorsementGiven Extended FactsRecorded FileAttached Recommended
       FamilyMemberChanged RelativeAdded CaseNoteAdded ReportSectionSaved ReportReturned
-      DraftCirculated DraftCommented CommentAnswered
+      ReportFiguresFrozen DraftCirculated DraftCommented CommentAnswered
       AuditQuestionsSet AuditSubjectRecorded AuditFormSent AuditModerated AuditConcernRaised
       AuditConcernUpdated
       FindingRecorded LearningMeetingArranged AttendeeNamed LearningShared ParticipantAdded
@@ -66,7 +66,7 @@ class RetentionCoverageTest {
       action actions agencies agency answer appointment body callback caseId concept declarations
       drawn duty field hash instead item kinds meeting member option organisation outcome
       populationHash promise reading recommendation reference release restore review reviews role
-      rule seat section server step supersededBy text to type""";
+      rule seat section server step subject supersededBy text to type""";
 
   /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
   private static final String PERMANENT_TEXT =

@@ -78,7 +78,8 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
       }
     }
     for (String asks : insertedQuestions(base, yamlLayout, nonConflicting)) {
-      if (yamlEdits.stream().allMatch(other -> overlap(asks, other.affectedPath()).findAny().isEmpty())) {
+      if (yamlEdits.stream()
+          .allMatch(other -> overlap(asks, other.affectedPath()).findAny().isEmpty())) {
         nonConflicting.removeIf(edit -> within(edit.affectedPath(), asks));
         nonConflicting.add(new YamlEdit.Put(asks, yamlLayout.value(asks).orElseThrow()));
       }
@@ -91,7 +92,8 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
    * Returns the forms in which a question was added above an existing one. An addition appends, so
    * only replacing all the questions keeps their order.
    */
-  private static List<String> insertedQuestions(YamlLayout base, YamlLayout mine, List<YamlEdit> edits) {
+  private static List<String> insertedQuestions(
+      YamlLayout base, YamlLayout mine, List<YamlEdit> edits) {
     return edits.stream()
         .flatMap(edit -> edit instanceof YamlEdit.Add add ? Stream.of(add.path()) : Stream.empty())
         .filter(path -> path.endsWith(".asks"))
@@ -100,7 +102,9 @@ public record ThreeWayMerge(String text, List<Conflict> clashes) {
             path ->
                 base.value(path).orElse("") instanceof Map<?, ?> before
                     && mine.value(path).orElse("") instanceof Map<?, ?> now
-                    && now.keySet().stream().dropWhile(before::containsKey).anyMatch(before::containsKey))
+                    && now.keySet().stream()
+                        .dropWhile(before::containsKey)
+                        .anyMatch(before::containsKey))
         .toList();
   }
 
