@@ -7598,6 +7598,7 @@ components:
       properties:
         do: { type: string, enum: [submit-report] }
         revision: { type: integer, format: int64 }
+        namesChecked: { type: boolean, description: "Goes ahead although the report seems to contain details of a sampled case." }
     ScrutinyDraftRecommendation:
       type: object
       description: "A recommendation in a draft."
@@ -11942,6 +11943,7 @@ components:
         agency: { type: string, maxLength: 200, description: "The agency whose form or concern it is." }
         answers: { type: array, description: Questions that are not listed keep their answers., items: { $ref: "#/components/schemas/AuditAnswer" } }
         restUnavailable: { type: boolean, description: "Answers each blank question with `No information available`." }
+        namesChecked: { type: boolean, description: "Sends the form although it seems to identify a subject." }
         text: { type: string, maxLength: 20000, description: "The concern." }
         concern: { type: integer, format: int64 }
         sharedWith: { type: string, maxLength: 200, description: "Who was told of the concern. Needs `sharedOn`." }
@@ -12660,7 +12662,7 @@ components:
     LearningItem:
       type: object
       description: A finding or recommendation.
-      required: [id, recommendation, text, day, themes, goodPractice, repeated, shared, imported, sharedWords, responses, actions]
+      required: [id, recommendation, text, day, themes, goodPractice, repeated, shared, imported, sharedWords, identical, responses, actions]
       additionalProperties: false
       properties:
         id: { type: string }
@@ -12675,6 +12677,7 @@ components:
         reference: { type: string, description: "Absent if it is shared from a review that the caller cannot open." }
         reviewType: { type: string }
         sharedWords: { type: array, items: { type: string } }
+        identical: { type: integer, description: "In earlier learning, how many others with the same wording, actions and impact it stands for." }
         responses: { type: array, items: { type: string }, description: "Why the partnership did not act." }
         actions: { type: array, items: { $ref: "#/components/schemas/LearningAction" } }
     LearningAction:

@@ -8,6 +8,7 @@ import org.candour.application.access.AccessService;
 import org.candour.application.access.DeclarationService;
 import org.candour.application.actions.ActionService;
 import org.candour.application.audit.AuditService;
+import org.candour.application.audit.SubjectNameCheck;
 import org.candour.application.audittrail.AuditTrailService;
 import org.candour.application.audittrail.ErasureCleanup;
 import org.candour.application.board.BoardOverviewService;
@@ -119,7 +120,7 @@ public class Casework {
   }
 
   public CaseService cases() {
-    return new CaseService(runner, queries, Casework::followUp);
+    return new CaseService(runner, queries, Casework::followUp, SubjectNameCheck::check);
   }
 
   private static boolean followUp(CommandContext context, CaseRow row, Assessment assessment) {

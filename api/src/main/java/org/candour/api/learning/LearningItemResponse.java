@@ -21,6 +21,7 @@ public record LearningItemResponse(
     Optional<String> reference,
     Optional<String> reviewType,
     List<String> sharedWords,
+    int identical,
     List<String> responses,
     List<ActionTaken> actions) {
   /** An action that responds to it, and whether it worked. */
@@ -55,6 +56,7 @@ public record LearningItemResponse(
         item.source().map(LearningItem.Source::reference),
         item.source().map(LearningItem.Source::type),
         match.words(),
+        match.repeats(),
         item.responses(),
         item.actions().stream()
             .map(

@@ -62,7 +62,8 @@ public final class ScrutinyAuditCommandParser {
                                   revision(json)),
                   "submit-report",
                       (json, answers) ->
-                          new ScrutinyAuditCommand.SubmitScrutinyReport(revision(json))));
+                          new ScrutinyAuditCommand.SubmitScrutinyReport(
+                              revision(json), json.flag("namesChecked"))));
 
   private static final Map<String, Function<JsonRequest, ScrutinyAuditCommand>> DIARY =
       new TreeMap<>(

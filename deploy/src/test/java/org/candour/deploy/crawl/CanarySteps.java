@@ -427,7 +427,10 @@ final class CanarySteps {
             "{'do': 'save-report', 'conclusions': '$AUDIT_REPORT', 'revision': %s}",
             draft.at("/work/revision"));
     subject.post(
-        SCRUTINEER, entries, "{'do': 'submit-report', 'revision': %s}", draft.at("/work/revision"));
+        SCRUTINEER,
+        entries,
+        "{'do': 'submit-report', 'namesChecked': true, 'revision': %s}",
+        draft.at("/work/revision"));
     subject.post(
         SCRUTINEER,
         subject.api() + "/scrutiny/diary",

@@ -15,9 +15,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.command.ActionCommand;
 import org.candour.application.command.AppointmentCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.DecisionCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PeopleCommand;
 import org.candour.application.command.PersonCommand;
@@ -56,6 +58,7 @@ import org.candour.application.scrutinyaudit.Workspace;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.ActionPlanEvent;
@@ -380,11 +383,26 @@ class ScrutinyAuditTest {
     assertThat(refusal(attempt(IMRAN, audit, new SubmitScrutinyReport(empty))))
         .contains("conclusions");
 
+    String name =
+        CaseSubject.of(
+                casework
+                    .cases()
+                    .view(GRACE, references(work).get(0))
+                    .orElseThrow()
+                    .assessment()
+                    .facts())
+            .names()
+            .get(0);
+    long naming =
+        work(IMRAN, audit, new SaveScrutinyReport("", name + " was missed.", List.of(), empty))
+            .revision();
+    assertThat(refusal(attempt(IMRAN, audit, new SubmitScrutinyReport(naming))))
+        .contains("may identify", name);
     long revision =
         work(
                 IMRAN,
                 audit,
-                new SaveScrutinyReport("", "Sound.", List.of("Ask housing.", " "), empty))
+                new SaveScrutinyReport("", "Sound.", List.of("Ask housing.", " "), naming))
             .revision();
     work(IMRAN, audit, new SubmitScrutinyReport(revision));
 
@@ -510,7 +528,12 @@ class ScrutinyAuditTest {
   @Order(9)
   void a_successor_takes_over_without_the_drafts_when_the_appointment_ends() {
     String audit = begin(IMRAN_IN_KENT, "decision-audit");
+    assertThat(audits.eligible(IMRAN_IN_KENT, audit, RECENT).orElseThrow().auditedBefore())
+        .isEqualTo(1);
+    assertThat(audits.eligible(DIANE, audit, RECENT)).isEmpty();
     work(IMRAN_IN_KENT, audit, new TakeScrutinySample(RECENT, 5, "1", true));
+    String submitted = audits.view(IMRAN_IN_KENT, audit).orElseThrow().previous().get(0).audit();
+    assertThat(audits.worksheet(IMRAN_IN_KENT, submitted, 1).orElseThrow().blind()).isFalse();
     work(IMRAN_IN_KENT, audit, new SaveScrutinyReport("", "Unfinished.", List.of(), 0));
     TenantUser successor = user("kent", "successor");
     String appointment =
@@ -556,6 +579,66 @@ class ScrutinyAuditTest {
     assertThat(work(successor, audit, new TakeScrutinySample(RECENT, 5, "1", false)).conclusions())
         .isEmpty();
     assertThat(history(successor, audit)).noneMatch(entry -> entry.contains("Unfinished"));
+  }
+
+  @Test
+  @Order(11)
+  void answering_with_an_action_completes_the_task_and_the_action_stays_open() {
+    TenantUser chair = user("kent", "steven-barnes");
+    String audit = "DAUD-2026-0001";
+    requireSuccess(
+        casework
+            .cases()
+            .execute(
+                DIANE,
+                audit,
+                new ActionCommand.AgreeActions(
+                    "review-1",
+                    Optional.empty(),
+                    Optional.of("recommendation-2"),
+                    Optional.empty(),
+                    List.of(
+                        new ActionCommand.AgreeActions.Agreed(
+                            "Share it",
+                            "county-council",
+                            Optional.empty(),
+                            TODAY.plusMonths(3),
+                            Optional.of("It is minuted.")))),
+                CommandOptions.now()));
+
+    CaseView answered =
+        requireSuccess(
+            casework
+                .cases()
+                .execute(
+                    chair,
+                    audit,
+                    new DecisionCommand.Decide("review-1", "audit-answered", "answered", Map.of()),
+                    CommandOptions.now()));
+
+    assertThat(
+            answered
+                .assessment()
+                .matter()
+                .orElseThrow()
+                .step("audit-answered")
+                .orElseThrow()
+                .isDone())
+        .isTrue();
+    assertThat(answered.assessment().plan().actions())
+        .hasSize(2)
+        .allMatch(action -> action.state().isOpen());
+  }
+
+  @Test
+  @Order(0)
+  void the_scrutineers_tasks_leave_out_those_of_their_agency() {
+    assertThat(audits.workspaces(IMRAN.person()))
+        .flatExtracting(Workspace::tasks)
+        .extracting(Workspace.Task::name)
+        .isNotEmpty()
+        .noneMatch(
+            name -> name.startsWith("Send your agency") || name.equals("Submit the audit report"));
   }
 
   @Test

@@ -35,6 +35,7 @@ import org.candour.application.command.PersonCommand;
 import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReturnRequestCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.documents.DocumentTemplate;
 import org.candour.application.imports.ImportChoices;
 import org.candour.application.mail.OutboxRepository;
 import org.candour.application.mail.OutboxRow;
@@ -48,6 +49,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -60,6 +62,7 @@ import org.candour.engine.audit.AuditSubject;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.TemplateRenderer;
+import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -143,6 +146,7 @@ class AuditTest {
     Document grid = render("audit", view, AuditPage.of(view, ""));
     assertThat(grid.select(".cd-audit-grid tbody td a")).hasSize(24);
     assertThat(grid.text()).contains("24 of 24 received");
+    assertThat(grid.select("td.cd-audit-shade-3")).hasSize(6);
     assertThat(
             render(
                     "answers",
@@ -437,6 +441,96 @@ class AuditTest {
   }
 
   @Test
+  void a_subjects_name_is_queried_in_an_answer_and_refused_in_a_step() {
+    String audit = open(0);
+    done(
+        execute(
+            LEAD,
+            audit,
+            new RecordAuditSubject(Optional.empty(), "Tilly Zebrowski", Optional.empty(), "")));
+    send(UNIT, audit, "returns", Set.of("education", "icb"));
+    assertThat(
+            refusal(
+                execute(
+                    SCHOOLS, audit, answers("education", FIRST, "impact", "Tilly now attends."))))
+        .contains("“Tilly”");
+    assertThat(
+            refusal(
+                casework
+                    .cases()
+                    .execute(
+                        UNIT,
+                        audit,
+                        new ProgressCommand.DoStep(
+                            REVIEW,
+                            "learning-event",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Map.of(
+                                "event-attendance",
+                                new Value.Text("All of them."),
+                                "event-conclusions",
+                                new Value.Text("Tilly Zebrowski was missed."))),
+                        NOW)))
+        .contains("“Tilly Zebrowski”");
+    assertThat(view(GROUP_MEMBER, audit).caseView().history().toString()).doesNotContain("Tilly");
+
+    AuditFormView form = casework.audits().form(SCHOOLS, audit, "education", FIRST).orElseThrow();
+    MultivaluedMap<String, String> typed = new MultivaluedHashMap<>();
+    typed.putSingle("answer-impact", "Tilly now attends.");
+    Document page =
+        render(
+            "form",
+            form.of(),
+            AuditFormPage.of(
+                form,
+                false,
+                new FormData(typed),
+                List.of(FieldError.input("answer-impact", "Check it"))));
+    assertThat(page.text()).contains("Write “Subject 1” rather than a name");
+    assertThat(page.select("#names-checked")).hasSize(1);
+    done(
+        execute(
+            SCHOOLS,
+            audit,
+            new AnswerAudit(
+                "education",
+                FIRST,
+                List.of(given("impact", "Nurse Tilly visits.", "")),
+                true,
+                true,
+                true)));
+  }
+
+  @Test
+  void every_template_of_a_matters_documents_can_be_downloaded() {
+    for (TenantUser unit : List.of(UNIT, MK_UNIT)) {
+      assertThat(
+              casework.partnerships().caller(unit).orElseThrow().framework().matterTypes().stream()
+                  .flatMap(
+                      type ->
+                          ReviewDocument.of(type).stream()
+                              .filter(document -> !document.rules().template().isEmpty())
+                              .map(
+                                  document ->
+                                      casework
+                                          .documents()
+                                          .template(
+                                              unit,
+                                              Optional.empty(),
+                                              type.id(),
+                                              DocumentTemplate.idOf(document)))))
+          .allMatch(Optional::isPresent);
+    }
+    assertThat(
+            casework
+                .documents()
+                .template(
+                    UNIT, Optional.empty(), "multi-agency-audit", "document-audit-report-document"))
+        .isPresent();
+  }
+
+  @Test
   void a_subject_can_be_erased() {
     String audit = sentToSchoolsAndPolice();
     JournalEntry added =
@@ -573,6 +667,7 @@ class AuditTest {
     AuditView view = view(MK_UNIT, audit);
     Document page = render("audit", view, AuditPage.of(view, ""));
     assertThat(page.select(".cd-audit-grid tbody tr")).hasSize(300);
+    assertThat(page.select(".cd-audit-grid thead .cd-sub")).hasSameSizeAs(answers);
     assertThat(page.text()).contains(forms + " of 300 received");
   }
 

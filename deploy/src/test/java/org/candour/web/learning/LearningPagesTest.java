@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.LearningCommand;
+import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.learning.CaseLearning;
 import org.candour.application.learning.LearningLibrary;
@@ -102,6 +103,25 @@ class LearningPagesTest {
             "Refusals of care",
             "Shared words: ",
             "3 of 5 replied");
+  }
+
+  @Test
+  void identical_earlier_findings_are_shown_once() {
+    LearningCommand finding =
+        new LearningCommand.RecordFinding(
+            REVIEW, "Zebras roamed.", List.of("discharge"), false, false, false, List.of(), false);
+    for (String reference : List.of(course, course, course)) {
+      assertThat(casework.learning().execute(MANAGER, reference, finding, CommandOptions.now()))
+          .isInstanceOf(Outcome.Done.class);
+    }
+    LearningForm form = form(review, FindingForm.NAME, "");
+    FormData typed = LearningForm.selected("themes", List.of("discharge"));
+    typed.fields().putSingle(LearningEvent.FINDING, "Zebras were seen.");
+    typed.fields().putSingle("kind", "improve");
+
+    assertThat(show(review, form, form.nextStage(typed).orElseThrow()))
+        .containsOnlyOnce("Zebras roamed.")
+        .contains("appear 2 more times");
   }
 
   @Test

@@ -14,6 +14,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.publication.PublishingCase;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -80,6 +81,13 @@ class PublicationPagesTest {
 
   private PublicSite site(String partnership) {
     return new PublicSite(review.publicPage, TEMPLATES, partnership);
+  }
+
+  @Test
+  void a_bulletin_asks_for_no_pseudonym_or_reviewer() {
+    assertThat(PrepareReleasePage.fields(true, false, false))
+        .extracting(Field::label)
+        .containsExactly("Title", "Summary");
   }
 
   @Test

@@ -12,6 +12,7 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AuditCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.publication.NameCheck;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
@@ -157,6 +158,9 @@ record AuditCommandHandler(
     }
     if (command.send()) {
       send(form, answers);
+      if (!command.namesChecked()) {
+        checkNames(form, answers);
+      }
       forms.deleteDraft(command.agency(), command.subject());
     } else if (form.agency().own() && form.isEditable()) {
       forms.saveDraft(form, answers);
@@ -164,6 +168,31 @@ record AuditCommandHandler(
       throw refused(
           Reason.authority(
               "Only the agency can save a draft, and only until its answers are moderated."));
+    }
+  }
+
+  /** Members who know the subjects only by number read the answers. */
+  private void checkNames(AuditFormView form, Map<String, AuditAnswer> answers) {
+    List<Reason> reasons = new ArrayList<>();
+    for (AuditQuestion question : view.audit().questions()) {
+      AuditAnswer given = answers.getOrDefault(question.id(), AuditAnswer.BLANK);
+      boolean typed = question.kind() == AuditQuestion.Kind.OPEN && !given.hasNoInformation();
+      List<String> found =
+          NameCheck.subjectMatches(
+              view.caseView(),
+              String.join(
+                  "\n", typed ? given.answer() : "", given.evidence(), given.improvement()));
+      if (!found.isEmpty()) {
+        reasons.add(
+            NameCheck.reason(question.id(), found)
+                .withRemedy(
+                    "Write “"
+                        + form.subject().label()
+                        + "” instead, or confirm that these words identify no one."));
+      }
+    }
+    if (!reasons.isEmpty()) {
+      throw new RollbackException(new Outcome.Refused<>(reasons));
     }
   }
 

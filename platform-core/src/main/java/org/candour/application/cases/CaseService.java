@@ -17,10 +17,11 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 
 /** Commands and queries on a case. */
-public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowUp followUp) {
+public record CaseService(
+    CommandRunner runner, QueryRunner queries, CaseFollowUp followUp, CaseEntryCheck entryCheck) {
   /** Creates a service for commands that complete no step, such as notes and erasures. */
   public CaseService(CommandRunner runner, QueryRunner queries) {
-    this(runner, queries, (context, row, assessment) -> false);
+    this(runner, queries, (context, row, assessment) -> false, (request, before, added) -> {});
   }
 
   /** Makes a referral, which creates a case with its first review. */
@@ -50,7 +51,13 @@ public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowU
             throw new RollbackException(
                 new Outcome.Changed<>(currentView(context.request(), opened)));
           }
-          return followedUp(context, handler.onCase(opened.row(), opened.journal(), command));
+          CaseCommandHandler.UpdatedCase updated =
+              handler.onCase(opened.row(), opened.journal(), command);
+          entryCheck.check(
+              context.request(),
+              opened,
+              updated.entries().stream().skip(opened.journal().entries().size()).toList());
+          return followedUp(context, updated);
         },
         where -> replay(user, where));
   }

@@ -49,12 +49,23 @@ public sealed interface AuditCommand extends Command {
    *
    * @param restUnavailable whether to answer every blank question with “no information available”
    * @param send whether to send the form as well
+   * @param namesChecked whether to send it although it seems to identify a subject
    */
   @Stored("AnswerAudit")
   @CommandLabel("Answer the questions of an audit")
   record AnswerAudit(
-      String agency, String subject, List<Given> answers, boolean restUnavailable, boolean send)
-      implements AuditCommand {}
+      String agency,
+      String subject,
+      List<Given> answers,
+      boolean restUnavailable,
+      boolean send,
+      boolean namesChecked)
+      implements AuditCommand {
+    public AnswerAudit(
+        String agency, String subject, List<Given> answers, boolean restUnavailable, boolean send) {
+      this(agency, subject, answers, restUnavailable, send, false);
+    }
+  }
 
   /** Records moderated grades. Each one's evidence is the reason for it. */
   @Stored("ModerateAudit")

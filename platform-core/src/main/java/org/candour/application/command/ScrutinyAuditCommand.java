@@ -49,10 +49,18 @@ public sealed interface ScrutinyAuditCommand extends Command {
       String findings, String conclusions, List<String> recommendations, long revision)
       implements ScrutinyAuditCommand {}
 
-  /** Submits the draft, provided that this is its latest revision. */
+  /**
+   * Submits the draft, provided that this is its latest revision.
+   *
+   * @param namesChecked whether to go ahead although it seems to contain details of a sampled case
+   */
   @Stored("SubmitScrutinyReport")
   @CommandLabel("Submit a scrutineer’s report")
-  record SubmitScrutinyReport(long revision) implements ScrutinyAuditCommand {}
+  record SubmitScrutinyReport(long revision, boolean namesChecked) implements ScrutinyAuditCommand {
+    public SubmitScrutinyReport(long revision) {
+      this(revision, false);
+    }
+  }
 
   /**
    * Adds a diary entry, or replaces one.

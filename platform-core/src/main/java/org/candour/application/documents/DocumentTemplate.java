@@ -26,11 +26,10 @@ public record DocumentTemplate(
   private static final String MARKING =
       "OFFICIAL-SENSITIVE when completed. Unpublished draft until signed off";
 
-  /** Returns the templates of a framework, by type of review. */
+  /** Returns the templates of a framework, by type of review. A matter has only documents. */
   public static List<DocumentTemplate> of(Framework framework) {
     return framework.reviews().values().stream()
-        .filter(type -> !type.isMatter())
-        .flatMap(type -> of(framework, type))
+        .flatMap(type -> type.isMatter() ? documents(type) : of(framework, type))
         .filter(template -> !template.headings().isEmpty())
         .toList();
   }
@@ -74,16 +73,14 @@ public record DocumentTemplate(
                         "report",
                         report.name(),
                         report.sections().stream().map(ReportTemplate.Section::name))));
-    ReviewDocument.of(type)
-        .forEach(
+    return Stream.concat(all.stream(), documents(type));
+  }
+
+  private static Stream<DocumentTemplate> documents(ReviewType type) {
+    return ReviewDocument.of(type).stream()
+        .map(
             document ->
-                all.add(
-                    in(
-                        type,
-                        idOf(document),
-                        document.name(),
-                        document.rules().template().stream())));
-    return all.stream();
+                in(type, idOf(document), document.name(), document.rules().template().stream()));
   }
 
   private static Stream<String> labels(List<PathwayQuestion> questions) {

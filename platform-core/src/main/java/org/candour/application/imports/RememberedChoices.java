@@ -20,10 +20,13 @@ import org.candour.proof.ByteString;
 record RememberedChoices(Map<String, String> byFingerprint) {
   private static final int FINGERPRINT_LENGTH = 16;
 
-  /**
-   * Unrelated files share these names, so what a value means in such a sheet is asked every time.
-   */
+  /** Unrelated files share these names, so such a sheet remembers only what words mean. */
   private static final Pattern UNNAMED_SHEET = Pattern.compile("(?i)(sheet|table) ?\\d+");
+
+  /** A colour, letter or number, whose meaning depends on the file's own key. */
+  private static final Pattern CODE =
+      Pattern.compile(
+          "(?i)\\P{L}*(\\p{L}|((light|dark) )?(red|amber|orange|yellow|green|blue|purple|grey|white|black))?\\P{L}*");
 
   /** Returns the target column's id by column letter. */
   Optional<Map<String, String>> columns(List<String> headings) {
@@ -66,7 +69,10 @@ record RememberedChoices(Map<String, String> byFingerprint) {
     // an empty cell means something different in each file
     preview.values().stream()
         .filter(match -> !match.text().isEmpty() && !match.value().isEmpty())
-        .filter(match -> !UNNAMED_SHEET.matcher(preview.sheetName(match.sheet())).matches())
+        .filter(
+            match ->
+                !UNNAMED_SHEET.matcher(preview.sheetName(match.sheet())).matches()
+                    || isWording(match.text()))
         .forEach(
             match ->
                 choices.put(
@@ -82,6 +88,12 @@ record RememberedChoices(Map<String, String> byFingerprint) {
                 choice.getValue().equals(byFingerprint.get(choice.getKey()))
                     || choice.getValue().length() > ImportChoiceRepository.MAX_CHOICE_LENGTH);
     return choices;
+  }
+
+  private static boolean isWording(String text) {
+    return !CODE.matcher(text).matches()
+        && text.chars().noneMatch(Character::isDigit)
+        && FillColour.codeIn(text).isEmpty();
   }
 
   private static String encode(List<ColumnMatch> columns) {

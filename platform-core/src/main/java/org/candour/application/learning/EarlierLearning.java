@@ -13,8 +13,16 @@ import java.util.stream.Stream;
  */
 public record EarlierLearning(
     List<Match> sameTheme, int sameThemeTotal, List<Match> similarWording) {
-  /** An earlier item, with the words that it shares with the new one. */
-  public record Match(LearningItem item, List<String> words) {}
+  /**
+   * An earlier item, with the words that it shares with the new one.
+   *
+   * @param repeats how many others it stands for, which have the same wording and response
+   */
+  public record Match(LearningItem item, List<String> words, int repeats) {
+    public Match(LearningItem item, List<String> words) {
+      this(item, words, 0);
+    }
+  }
 
   public Stream<LearningItem> items() {
     return Stream.concat(sameTheme.stream(), similarWording.stream()).map(Match::item);

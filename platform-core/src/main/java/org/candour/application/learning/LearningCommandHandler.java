@@ -36,7 +36,6 @@ import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
@@ -143,18 +142,15 @@ record LearningCommandHandler(
   }
 
   private static void checkNames(CaseView view, String text, String field, boolean checked) {
+    if (checked) {
+      return;
+    }
     List<String> found =
-        checked || view.assessment().matter().isPresent()
-            ? List.of()
+        view.assessment().matter().isPresent()
+            ? NameCheck.subjectMatches(view, text)
             : NameCheck.matches(view, text);
     if (!found.isEmpty()) {
-      throw refusal(
-          Reason.input(
-                  field,
-                  "This may identify a person in the case: "
-                      + Sentence.and(found.stream().map(words -> "“" + words + "”").toList())
-                      + ".")
-              .withRemedy("Remove these words, or confirm that they identify no one."));
+      throw refusal(NameCheck.reason(field, found));
     }
   }
 

@@ -1,8 +1,11 @@
 package org.candour.application.learning;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -86,10 +89,39 @@ final class LearningSearch {
             .filter(sharesTheme)
             .distinct()
             .toList();
-    List<LearningItem> closest = sameTheme.stream().limit(SHOWN).toList();
+    List<EarlierLearning.Match> closest = showDistinct(sameTheme, text);
+    List<List<?>> shown = closest.stream().<List<?>>map(match -> content(match.item())).toList();
     return new EarlierLearning(
-        show(closest, text),
+        closest,
         sameTheme.size(),
-        show(similar.stream().filter(item -> !closest.contains(item)).limit(SHOWN).toList(), text));
+        showDistinct(
+            similar.stream().filter(item -> !shown.contains(content(item))).toList(), text));
+  }
+
+  /** Shows the first few items, each standing for any later ones that say the same. */
+  private List<EarlierLearning.Match> showDistinct(List<LearningItem> ranked, String text) {
+    Map<List<?>, List<LearningItem>> groups = new LinkedHashMap<>();
+    ranked.forEach(
+        item -> groups.computeIfAbsent(content(item), key -> new ArrayList<>()).add(item));
+    return groups.values().stream()
+        .limit(SHOWN)
+        .flatMap(
+            same ->
+                show(same.subList(0, 1), text).stream()
+                    .map(
+                        match ->
+                            new EarlierLearning.Match(
+                                match.item(), match.words(), same.size() - 1)))
+        .toList();
+  }
+
+  /** Returns what an item says, what was done about it and whether that worked. */
+  private static List<?> content(LearningItem item) {
+    return List.of(
+        item.recommendation(),
+        item.goodPractice(),
+        item.text(),
+        item.responses(),
+        item.actions().stream().map(action -> List.of(action.text(), action.effect())).toList());
   }
 }

@@ -15,6 +15,7 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.ScrutinyAuditCommand;
 import org.candour.application.meetings.MatterFollowUp;
 import org.candour.application.people.PartnershipJournal;
+import org.candour.application.publication.NameCheck;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.scrutiny.AuditSampler;
@@ -150,7 +151,7 @@ record AuditCommandHandler(CommandContext context, Audit audit) {
                       reference,
                       reviews.getOrDefault(reference, ""))
                       .stream())
-          .filter(sampled -> !hasOpenTask(sampled))
+          .filter(sampled -> !hasOpenTask(sampled) && !sampled.wasAuditedBefore())
           .forEach(
               sampled ->
                   append(sampled, new ScrutinyAuditEvent.BlindAuditBegan(audit.reference())));
@@ -269,6 +270,9 @@ record AuditCommandHandler(CommandContext context, Audit audit) {
     }
     ScrutinyAuditEvent.ScrutinyReportSubmitted report = ScrutinyReport.assemble(audit, work);
     checkCitations(report.answers());
+    if (!command.namesChecked()) {
+      checkNames(report, work);
+    }
     List<JournalEvent> events = new ArrayList<>(List.of(report));
     String review = audit.review().review();
     String step = audit.reportStep().id();
@@ -294,6 +298,24 @@ record AuditCommandHandler(CommandContext context, Audit audit) {
       append(sampled, new ScrutinyAuditEvent.WorksheetFiled(audit.reference(), answers));
     }
     MatterFollowUp.after(context, updated.row(), updated.assessment());
+  }
+
+  private void checkNames(JournalEvent report, AuditView.Work work) {
+    String text =
+        String.join(
+            "\n",
+            Audit.text(report.answers(), ScrutinyAuditEvent.FINDINGS),
+            work.conclusions(),
+            String.join("\n", work.recommendations()));
+    List<String> found =
+        audit.cases().stream()
+            .flatMap(Optional::stream)
+            .flatMap(sampled -> new WorksheetBuilder(sampled).namesIn(text).stream())
+            .distinct()
+            .toList();
+    if (!found.isEmpty()) {
+      throw refusal(NameCheck.reason("names-checked", found));
+    }
   }
 
   private AuditView.Work work(long revision) {

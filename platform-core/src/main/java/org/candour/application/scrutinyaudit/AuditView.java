@@ -73,6 +73,11 @@ public record AuditView(
       return count(CaseState.COMPLETED);
     }
 
+    /** Returns a phrase such as "2 of 6 cases audited". */
+    public String progress() {
+      return completed() + " of " + total() + (total() == 1 ? " case" : " cases") + " audited";
+    }
+
     /** Returns the number of cases to audit, which excludes those left out. */
     public long total() {
       return cases.size() - count(CaseState.LEFT_OUT);
@@ -101,7 +106,7 @@ public record AuditView(
     if (abandoned) {
       return "Unfinished: " + author.orElse("") + " no longer holds the role";
     }
-    return work.map(own -> own.completed() + " of " + own.total() + " cases audited")
+    return work.map(Work::progress)
         .or(() -> author.map(name -> "In progress with " + name))
         .orElse("Sample not chosen");
   }

@@ -57,6 +57,15 @@ record SampledCase(
     return Engine.access(loaded.caseFile()).blind().containsKey(request.person());
   }
 
+  /** Whether the auditor has submitted an audit of it, and so knows its outcome. */
+  boolean wasAuditedBefore() {
+    return loaded.journal().entries().stream()
+        .anyMatch(
+            entry ->
+                entry.what() instanceof ScrutinyAuditEvent.WorksheetFiled
+                    && entry.metadata().by().person().equals(request.person()));
+  }
+
   /** Returns the auditor's latest worksheet. */
   Map<String, Value> answers() {
     return latest(

@@ -30,6 +30,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.scrutiny.SamplingFrame;
 
 /** Commands and queries on a scrutineer's audits. */
 public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
@@ -119,6 +120,15 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
 
   public Optional<AuditView> view(TenantUser user, String reference) {
     return read(user, reference, audit -> Optional.of(audit.view()));
+  }
+
+  /** Counts the cases that a sample would be drawn from; empty unless the caller can draw it. */
+  public Optional<EligibleCases> eligible(TenantUser user, String reference, SamplingFrame frame) {
+    return read(
+        user,
+        reference,
+        audit ->
+            audit.canSample() ? Optional.of(EligibleCases.of(audit, frame)) : Optional.empty());
   }
 
   /** Returns a worksheet to the audit's author, and logs the access in its case. */

@@ -40,7 +40,8 @@ record WorksheetTotals(Audit audit, AuditView.Work work) {
             sample.drawn().size()
                 + " of the "
                 + sample.population()
-                + " decided cases that the auditor could read, chosen at random"));
+                + (sample.population() == 1 ? " decided case" : " decided cases")
+                + " that the auditor could read, chosen at random"));
     long leftOut = work.count(AuditView.CaseState.LEFT_OUT);
     lines.add(
         new Section.Line(

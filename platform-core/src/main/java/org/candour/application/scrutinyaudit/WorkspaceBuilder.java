@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.application.reports.ReportService;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
+import org.candour.application.worklist.OpenTaskQuery;
 import org.candour.application.worklist.WorkListQueries;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.domain.criteria.Value;
@@ -27,6 +29,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.RecurringObligation;
+import org.candour.engine.reports.ReportTask;
 import org.candour.engine.validation.Authority;
 
 /** Builds the caller's {@link Workspace} in one partnership. */
@@ -34,6 +37,7 @@ record WorkspaceBuilder(RequestContext request) {
 
   private static final Duration MEETINGS_EITHER_SIDE = Duration.ofDays(92);
   private static final int MAX_CASE_TASKS = 10;
+  private static final int MAX_TASKS_READ = 50;
 
   Workspace build() {
     List<AuditView> audits = Audit.all(request).stream().map(Audit::summary).toList();
@@ -103,7 +107,7 @@ record WorkspaceBuilder(RequestContext request) {
         .forEach(
             type ->
                 tasks.add(auditTask(type, audits, Optional.ofNullable(dueByType.get(type.id())))));
-    tasks.addAll(caseTasks());
+    tasks.addAll(caseTasks(audits));
     tasks.sort(
         Comparator.comparing((Workspace.Task task) -> task.due().orElse(LocalDate.MAX))
             .thenComparing(task -> task.kind() != Workspace.TaskKind.AUDIT)
@@ -148,19 +152,46 @@ record WorkspaceBuilder(RequestContext request) {
                 : "View the " + Sentence.uncapitalise(audit.type().name()));
   }
 
-  private List<Workspace.Task> caseTasks() {
+  /** Returns the person's own tasks. Their agency's are no part of scrutiny. */
+  private List<Workspace.Task> caseTasks(List<AuditView> audits) {
     WorkListQueries lists = new WorkListQueries(request);
-    return lists.firstTasks(lists.owingScope(), MAX_CASE_TASKS).rows().stream()
-        .filter(row -> !row.reference().isEmpty())
-        .map(
+    AccessScope scope = lists.owingScope();
+    List<String> agencies =
+        request.caller().agencies().stream()
+            .map(request.caller().framework().register()::agencyName)
+            .toList();
+    List<String> underWay =
+        audits.stream()
+            .filter(audit -> audit.submitted().isEmpty())
+            .map(AuditView::reference)
+            .toList();
+    List<Workspace.Task> tasks = new ArrayList<>();
+    lists.firstTasks(scope, MAX_TASKS_READ).rows().stream()
+        .filter(row -> !row.reference().isEmpty() && !agencies.contains(row.owesName()))
+        .forEach(
             row ->
-                task(
-                    Workspace.TaskKind.CASE,
-                    row.reference(),
-                    row.stepName(),
-                    row.reference(),
-                    Optional.of(LondonTime.lastDay(row.dueBefore()))))
+                tasks.add(
+                    caseTask(
+                        row.reference(),
+                        row.stepName(),
+                        Optional.of(LondonTime.lastDay(row.dueBefore())))));
+    ReportService.tasks(request).stream()
+        .filter(task -> task.kind() == ReportTask.Kind.WRITE_SECTION)
+        .forEach(task -> tasks.add(caseTask(task.reference(), task.name(), task.dueDate())));
+    new OpenTaskQuery(request, scope)
+        .undated(true, MAX_TASKS_READ).stream()
+            .filter(task -> task.agency().isEmpty() && !underWay.contains(task.reference()))
+            .forEach(
+                task -> tasks.add(caseTask(task.reference(), task.row().name(), Optional.empty())));
+    return tasks.stream()
+        .distinct()
+        .sorted(Comparator.comparing(task -> task.due().orElse(LocalDate.MAX)))
+        .limit(MAX_CASE_TASKS)
         .toList();
+  }
+
+  private Workspace.Task caseTask(String reference, String name, Optional<LocalDate> due) {
+    return task(Workspace.TaskKind.CASE, reference, name, reference, due);
   }
 
   private Workspace.Task task(

@@ -60,7 +60,10 @@ final class MatterValidator {
     }
   }
 
-  /** Closing a matter whose actions are unfinished takes a reason. */
+  /**
+   * Closing a matter whose actions are unfinished takes a reason, unless the closing step is the
+   * one that agrees them.
+   */
   static void validateClosing(JournalEvent event, CaseContext context, ValidationResult result) {
     Optional<ReviewStatus> matter = context.assessment().matter();
     long open =
@@ -85,7 +88,10 @@ final class MatterValidator {
             ? Optional.of(done.answer().orElse(""))
             : ReviewJournalIndex.outcomeOf(event);
     Optional<Step> step = ReviewStepKey.from(event).flatMap(key -> matter.type().step(key.step()));
-    if (outcome.isEmpty() || step.isEmpty() || step.get().owner() instanceof Owner.ByAgency) {
+    if (outcome.isEmpty()
+        || step.isEmpty()
+        || step.get().owner() instanceof Owner.ByAgency
+        || step.get().items().makesPlan()) {
       return false;
     }
     OutcomeEffect effect = step.get().effect(outcome.get());

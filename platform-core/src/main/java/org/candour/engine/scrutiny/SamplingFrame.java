@@ -48,7 +48,16 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
 
   /** Returns a phrase to follow a number: "cases referred from ... to ...". */
   public String words() {
-    return "cases referred from "
+    return "cases " + referred();
+  }
+
+  /** Returns a phrase such as "1 decided case referred from ... to ...". */
+  public String decided(int count) {
+    return count + (count == 1 ? " decided case " : " decided cases ") + referred();
+  }
+
+  private String referred() {
+    return "referred from "
         + LondonTime.format(from)
         + " to "
         + LondonTime.format(to)

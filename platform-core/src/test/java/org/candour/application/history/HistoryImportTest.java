@@ -266,6 +266,14 @@ class HistoryImportTest {
   }
 
   @Test
+  void remembers_what_a_status_in_words_means_in_a_file_without_sheet_names() throws Exception {
+    String plan = "Review,Action,RAG\nRR 01/24,Brief staff.,Red - stuck";
+    save(ACTIONS, csv(plan), Map.of(new ColumnText("status", "Red - stuck"), "in-progress"));
+
+    assertThat(save(ACTIONS, csv(plan.replace("01/24", "02/24")), Map.of()).saved()).isTrue();
+  }
+
+  @Test
   void reads_a_word_table_with_a_theme_heading_and_an_action_on_each_line() throws Exception {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     try (XWPFDocument document = new XWPFDocument()) {

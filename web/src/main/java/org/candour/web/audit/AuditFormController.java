@@ -68,7 +68,12 @@ public class AuditFormController extends AbstractAuditController {
     return execute(
         view.of(),
         new AuditCommand.AnswerAudit(
-            agency, subject, AuditFormPage.given(audit, form), form.is("do", "nothing"), sends),
+            agency,
+            subject,
+            AuditFormPage.given(audit, form),
+            form.is("do", "nothing"),
+            sends,
+            form.is(AuditFormPage.NAMES_CHECKED, "yes")),
         form,
         next,
         sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED,

@@ -19,6 +19,8 @@ import org.candour.web.common.Urls;
  * @param missing what must be added before it can be sent
  * @param requestUrl where the business unit asks agencies; empty for others, or until it is ready
  * @param columns the headings of the grid
+ * @param columnNotes the start of the question under each heading; empty if the columns are
+ *     subjects
  * @param gradeShown the question whose grade the grid shows for each subject; empty if none
  */
 public record AuditPage(
@@ -36,10 +38,13 @@ public record AuditPage(
     boolean readsAll,
     String progress,
     List<Link> columns,
+    List<String> columnNotes,
+    List<String> grades,
     List<Row> grid,
     String gradeShown,
     List<Link> otherGrades,
     List<QuestionSummary> questions) {
+  private static final int HEADING_WORDS = 8;
 
   /**
    * The forms of an agency that the reader answers for.
@@ -118,6 +123,10 @@ public record AuditPage(
                     question ->
                         Link.to("Question " + number(audit, question), urls.answers(question.id())))
                 .toList(),
+        hasSubjects
+            ? List.of()
+            : graded.stream().map(question -> opening(question.text())).toList(),
+        audit.grades(),
         view.agencies().stream()
             .map(
                 agency ->
@@ -137,6 +146,19 @@ public record AuditPage(
                             shown.get().equals(question)))
                 .toList(),
         audit.questions().stream().map(question -> summary(view, question)).toList());
+  }
+
+  /** Returns a cell's shade, from 0 for the first grade of the scale to 3 for the last. */
+  public int shade(Cell cell) {
+    int position = grades.indexOf(cell.note().isEmpty() ? cell.text() : cell.note());
+    return position <= 0 ? 0 : Math.max(1, Math.round(3f * position / (grades.size() - 1)));
+  }
+
+  private static String opening(String question) {
+    List<String> words = List.of(question.split("\\s+"));
+    return words.size() <= HEADING_WORDS
+        ? question
+        : String.join(" ", words.subList(0, HEADING_WORDS)) + "…";
   }
 
   private static int number(Audit audit, AuditQuestion question) {

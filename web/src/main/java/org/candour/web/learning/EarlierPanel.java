@@ -34,11 +34,12 @@ public record EarlierPanel(
     Function<List<EarlierLearning.Match>, List<LearningItemCard>> cards =
         matches ->
             matches.stream().map(match -> LearningItemCard.of(match, caller, themes)).toList();
+    int shown = earlier.sameTheme().stream().mapToInt(match -> 1 + match.repeats()).sum();
     return new EarlierPanel(
         "Earlier learning: " + String.join(", ", counts),
         "Same theme"
-            + (earlier.sameThemeTotal() > earlier.sameTheme().size()
-                ? ": the closest " + earlier.sameTheme().size() + " of " + earlier.sameThemeTotal()
+            + (earlier.sameThemeTotal() > shown
+                ? ": the closest " + shown + " of " + earlier.sameThemeTotal()
                 : ""),
         cards.apply(earlier.sameTheme()),
         cards.apply(earlier.similarWording()));

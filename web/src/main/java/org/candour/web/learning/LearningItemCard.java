@@ -18,6 +18,7 @@ import org.candour.web.form.CheckboxGroup;
  * View model of a finding or recommendation. Absent texts and URLs are empty.
  *
  * @param words the words that it shares with what was searched for
+ * @param repeats how many identical items it stands for
  * @param noAction what to say if nothing is recorded as done about it
  */
 public record LearningItemCard(
@@ -30,6 +31,7 @@ public record LearningItemCard(
     String text,
     List<Link> themes,
     String words,
+    int repeats,
     List<String> responses,
     List<Action> actions,
     String noAction) {
@@ -46,6 +48,7 @@ public record LearningItemCard(
         caller,
         themes,
         match.words(),
+        match.repeats(),
         item.source()
             .map(source -> source.type() + " " + source.reference())
             .orElse("Shared with the partnership"),
@@ -57,7 +60,7 @@ public record LearningItemCard(
 
   /** Builds the card for the item's own case, which it need not name. */
   static LearningItemCard inItsCase(LearningItem item, Caller caller, Themes themes) {
-    return of(item, caller, themes, List.of(), "", "");
+    return of(item, caller, themes, List.of(), 0, "", "");
   }
 
   private static LearningItemCard of(
@@ -65,6 +68,7 @@ public record LearningItemCard(
       Caller caller,
       Themes themes,
       List<String> words,
+      int repeats,
       String source,
       String href) {
     List<String> marks = new ArrayList<>();
@@ -96,6 +100,7 @@ public record LearningItemCard(
             .map(id -> Link.to(CheckboxGroup.label(themes.get(id)), LearningUrls.theme(caller, id)))
             .toList(),
         words.stream().limit(MAX_WORDS).collect(Collectors.joining(", ")),
+        repeats,
         item.responses(),
         item.actions().stream().map(LearningItemCard::action).toList(),
         unanswered ? "No action is linked to this." : "");

@@ -55,7 +55,7 @@ public record PeriodReportPage(
       ReportTable table, boolean figures, List<SafeHtml> chart, String sourcesHref) {}
 
   /** What one section cannot yet evidence. */
-  public record GapGroup(Link section, List<String> gaps) {}
+  public record GapGroup(Link section, boolean blocksSending, List<String> gaps) {}
 
   public static PeriodReportPage of(PeriodReportView report, List<FieldError> errors) {
     String base = Urls.of("p", report.caller().who().partnership().value());
@@ -87,6 +87,7 @@ public record PeriodReportPage(
                 section ->
                     new GapGroup(
                         Link.to(section.heading(), "#section-" + section.id()),
+                        section.isMissing(),
                         report.gaps().stream()
                             .filter(gap -> gap.section().equals(section.id()))
                             .map(PeriodReportView.Gap::text)

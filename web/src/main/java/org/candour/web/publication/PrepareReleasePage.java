@@ -69,6 +69,21 @@ public record PrepareReleasePage(
           "The public will see this beside the date of the correction",
           FieldKind.TEXT);
 
+  private static final Field BULLETIN_TITLE =
+      field(
+          PublicationEvent.TITLE,
+          "Title",
+          "Every agency will see this. The public will not",
+          FieldKind.TEXT);
+  private static final Field BULLETIN_TEXT =
+      field(
+          PublicationEvent.SUMMARY,
+          "Summary",
+          "What staff need to know and do. Leave out anything that identifies a person",
+          FieldKind.NARRATIVE);
+  private static final Field BULLETIN_NOTE =
+      field(PublicationEvent.EDITION_NOTE, "What has changed", "", FieldKind.TEXT);
+
   private static Field field(String id, String label, String hint, FieldKind kind) {
     return new Field(id, label, Optional.of(hint), kind, List.of(), true);
   }
@@ -155,9 +170,7 @@ public record PrepareReleasePage(
     boolean corrects = !release.status().editions().isEmpty();
     List<Question> questions = new ArrayList<>();
     for (Field field :
-        corrects
-            ? List.of(TITLE, SUMMARY, REVIEWER, EDITION_NOTE)
-            : List.of(TITLE, SUMMARY, REVIEWER)) {
+        fields(release.rules().toEveryAgency(), release.rules().namesReviewer(), corrects)) {
       Question question = Question.of(field.id(), field, Optional.empty(), false, form, errors);
       questions.add(
           field.equals(REVIEWER) && !release.rules().namesReviewer()
@@ -166,7 +179,9 @@ public record PrepareReleasePage(
     }
     return new PrepareReleasePage(
         CaseHeader.of(view, "/publication"),
-        corrects ? "Prepare a corrected edition" : "Prepare the publication",
+        corrects
+            ? "Prepare a corrected edition"
+            : release.rules().toEveryAgency() ? "Prepare the bulletin" : "Prepare the publication",
         PublicationUrls.release(view, release),
         PublicationUrls.tab(view),
         ((Step.Obligation) release.step().step())
@@ -191,6 +206,19 @@ public record PrepareReleasePage(
         release.rules().toEveryAgency(),
         UUID.randomUUID().toString(),
         ErrorSummary.of(errors));
+  }
+
+  static List<Field> fields(boolean bulletin, boolean namesReviewer, boolean corrects) {
+    List<Field> fields =
+        new ArrayList<>(
+            bulletin ? List.of(BULLETIN_TITLE, BULLETIN_TEXT) : List.of(TITLE, SUMMARY));
+    if (!bulletin || namesReviewer) {
+      fields.add(REVIEWER);
+    }
+    if (corrects) {
+      fields.add(bulletin ? BULLETIN_NOTE : EDITION_NOTE);
+    }
+    return fields;
   }
 
   private static Question.Pick pick(

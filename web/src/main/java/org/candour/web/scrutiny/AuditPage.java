@@ -16,6 +16,7 @@ import org.candour.web.form.FieldError;
  *
  * @param sample how the sample was drawn, for its author
  * @param form the form for drawing it, if the reader can
+ * @param eligible how many cases the form would draw from; may be empty
  * @param matter the URL of the audit's matter, where the board's answer is recorded
  */
 public record AuditPage(
@@ -25,6 +26,7 @@ public record AuditPage(
     List<AnswerLine> sample,
     List<Row> cases,
     Optional<SamplesPage> form,
+    String eligible,
     boolean blind,
     List<AuditListPage.Recommendation> recommendations,
     List<AuditListPage.Recommendation> previous,
@@ -33,7 +35,7 @@ public record AuditPage(
   /** A sampled case. One that is left out has no URL. */
   public record Row(Link worksheet, String status, String colour) {}
 
-  static AuditPage of(AuditView audit, SampleForm form, List<FieldError> errors) {
+  static AuditPage of(AuditView audit, SampleForm form, String eligible, List<FieldError> errors) {
     Caller caller = audit.caller();
     String url = WorkspaceUrls.audit(caller, audit.reference());
     return new AuditPage(
@@ -46,6 +48,7 @@ public record AuditPage(
             .map(sampled -> row(url, sampled))
             .toList(),
         audit.canSample() ? Optional.of(SamplesPage.of(List.of(), form, errors)) : Optional.empty(),
+        eligible,
         form.submitted().is("blind", "yes"),
         AuditListPage.Recommendation.of(caller, audit.recommendations()),
         AuditListPage.Recommendation.of(caller, audit.previous()),
@@ -56,9 +59,8 @@ public record AuditPage(
     return List.of(
         new AnswerLine(
             "Chosen from",
-            sample.population()
-                + " decided "
-                + new SamplingFrame(sample.from(), sample.to(), sample.concept()).words()),
+            new SamplingFrame(sample.from(), sample.to(), sample.concept())
+                .decided(sample.population())),
         new AnswerLine("Seed", sample.seed()),
         new AnswerLine(
             "Method",

@@ -131,6 +131,14 @@ record SampleForm(Caller caller, FormData submitted, LocalDate today, boolean is
         reason, reason.field().filter(List.of(FROM, TO, CONCEPT, SIZE, SEED)::contains).orElse(""));
   }
 
+  /** Returns the cases that the form asks for; empty while its dates cannot be read. */
+  Optional<SamplingFrame> frame() {
+    Optional<String> concept = Optional.of(submitted.text(CONCEPT)).filter(concepts()::contains);
+    return isNew
+        ? Optional.of(new SamplingFrame(InclusiveDateRange.yearTo(today).from(), today, concept))
+        : day(FROM).flatMap(from -> day(TO).map(to -> new SamplingFrame(from, to, concept)));
+  }
+
   /** Builds the command. Call only if the form is valid. */
   SamplingCommand.DrawSample command() {
     return new SamplingCommand.DrawSample(

@@ -28,6 +28,7 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.outcomes.ComparisonService;
 import org.candour.application.request.Caller;
 import org.candour.application.scrutinyaudit.AuditView;
+import org.candour.application.scrutinyaudit.EligibleCases;
 import org.candour.application.scrutinyaudit.ScrutinyAuditService;
 import org.candour.application.scrutinyaudit.ScrutinyReport;
 import org.candour.application.scrutinyaudit.Worksheet;
@@ -58,6 +59,8 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ScrutinyAuditController {
+
+  private static final String NAMES_CHECKED = "names-checked";
 
   @Inject Casework casework;
   @Inject PageResponses pages;
@@ -132,6 +135,9 @@ public class ScrutinyAuditController {
     if (!form.errors().isEmpty()) {
       return showAudit(422, audit, form, form.errors(), null);
     }
+    if (data.is("do", "count")) {
+      return showAudit(200, audit, form, List.of(), null);
+    }
     SamplingCommand.DrawSample draw = form.command();
     return OutcomePage.of(
         audits()
@@ -161,7 +167,15 @@ public class ScrutinyAuditController {
         WorkspaceUrls.page(audit.caller(), title(audit))
             .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        AuditPage.of(audit, form, errors));
+        AuditPage.of(
+            audit,
+            form,
+            form.frame()
+                .filter(frame -> audit.canSample() && errors.isEmpty())
+                .flatMap(frame -> audits().eligible(audit.caller().who(), audit.reference(), frame))
+                .map(EligibleCases::words)
+                .orElse(""),
+            errors));
   }
 
   @GET
@@ -279,7 +293,7 @@ public class ScrutinyAuditController {
     boolean submit = form.is("do", "submit");
     ScrutinyAuditCommand command =
         submit
-            ? new ScrutinyAuditCommand.SubmitScrutinyReport(revision)
+            ? new ScrutinyAuditCommand.SubmitScrutinyReport(revision, form.is(NAMES_CHECKED, "yes"))
             : new ScrutinyAuditCommand.SaveScrutinyReport(
                 form.text(ScrutinyAuditEvent.FINDINGS),
                 form.text(ScrutinyAuditEvent.CONCLUSIONS),
@@ -305,7 +319,9 @@ public class ScrutinyAuditController {
                     errors(
                         reasons,
                         field ->
-                            form.fields().containsKey(field) && !field.equals("revision")
+                            field.equals(NAMES_CHECKED)
+                                    || (form.fields().containsKey(field)
+                                        && !field.equals("revision"))
                                 ? field
                                 : "")),
                 null));

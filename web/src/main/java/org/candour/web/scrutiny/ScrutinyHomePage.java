@@ -115,7 +115,7 @@ public record ScrutinyHomePage(
             .orElse(Link.to("View audits", WorkspaceUrls.audits(caller))),
         next.map(task -> due(task, today)).orElse("Nothing due"),
         next.map(task -> colour(task, today)).orElse("grey"),
-        work.map(own -> own.completed() + " of " + own.total() + " cases audited")
+        work.map(AuditView.Work::progress)
             .or(() -> audit.map(AuditView::status))
             .orElse("No audit yet"),
         work.map(

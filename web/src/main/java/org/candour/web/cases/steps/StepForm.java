@@ -14,6 +14,7 @@ import org.candour.application.command.ProgressCommand;
 import org.candour.application.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.assessment.Offer;
@@ -130,7 +131,12 @@ final class StepForm {
         notice,
         ReportSummary.sentAt(view, place.review(), place.step()).stream().toList(),
         answeredByReport(),
-        documents(wrong));
+        documents(wrong),
+        view.assessment()
+            .matter()
+            .flatMap(matter -> matter.type().audit())
+            .filter(AuditRules::hasSubjects)
+            .isPresent());
   }
 
   private CommandOptionFields commandOptions(List<FieldError> wrong) {

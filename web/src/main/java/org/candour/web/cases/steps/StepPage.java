@@ -24,6 +24,7 @@ import org.candour.web.reports.ReportSummary;
  * @param notice the email panel, if the step is a notice
  * @param reports the report that this step sends, if any
  * @param answeredByReport whether any question that the report covers has Yes selected
+ * @param hidesSubjects whether this is an audit whose subjects some readers know only by number
  * @param chosen the label of the option chosen on the previous page; empty if it is chosen here
  */
 public record StepPage(
@@ -55,7 +56,8 @@ public record StepPage(
     NoticePanel notice,
     List<ReportSummary> reports,
     boolean answeredByReport,
-    StepDocuments documents) {
+    StepDocuments documents,
+    boolean hidesSubjects) {
   private static final Pattern STEP = Pattern.compile("(.*)/reviews/([^/]+)/steps/([^/]+).*");
 
   /** Returns the URL for attaching files to this step, or empty for a duty of the case itself. */
