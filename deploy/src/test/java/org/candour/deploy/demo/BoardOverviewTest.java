@@ -15,8 +15,14 @@ import org.candour.application.board.ReviewLog;
 import org.candour.application.command.AccessCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
+import org.candour.application.outcomes.Years;
+import org.candour.application.request.Caller;
+import org.candour.application.summary.PastReviewSummariser;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
 import org.candour.web.board.BoardOverviewPage;
 import org.candour.web.board.ReviewLogPage;
+import org.candour.web.history.OpenActionsPage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -142,6 +148,99 @@ class BoardOverviewTest {
     assertThat(fixture.render(log.caller(), "board/log.vm", ReviewLogPage.of(log)))
         .contains("Safeguarding Adult Review", "Scrutineer: awaited");
     assertThat(workbook.size()).isPositive();
+  }
+
+  @Test
+  void a_chair_sees_exact_figures_of_imported_history_but_none_of_its_text() {
+    TenantUser chair = user("kent", "steven-barnes");
+    TenantUser unit = user("kent", "diane-whitlock");
+    fixture.importReviews(
+        unit, 2, firstType(unit), "", LocalDate.of(2025, 9, 1), ActionSummary.Status.IN_PROGRESS);
+
+    BoardOverview overview = view(chair, "2026-04");
+    assertThat(overview.actions().headline()).endsWith("owns all 2 overdue actions");
+    assertThat(overview.themes().headline()).contains("came up in 2 reviews");
+    assertThat(page(overview) + page(view(chair, "2025-04")))
+        .contains("2 overdue actions")
+        .doesNotContain("OLD-", "/history", "See the actions");
+    ReviewLog log = overviews.log(chair, Optional.empty()).orElseThrow();
+    assertThat(fixture.render(log.caller(), "board/log.vm", ReviewLogPage.of(log)))
+        .contains("Past review")
+        .doesNotContain("OLD-", "/history");
+
+    assertThat(page(view(unit, "2026-04")))
+        .contains("/history?actions")
+        .doesNotContain("See the actions");
+    Caller manager = view(unit, "2026-04").caller();
+    assertThat(
+            fixture.render(
+                manager,
+                "history/actions.vm",
+                OpenActionsPage.of(
+                    manager,
+                    fixture.casework.history().withOpenActions(unit).orElseThrow(),
+                    ReportingFixture.TODAY)))
+        .contains("Agree a protocol.", "Overdue");
+  }
+
+  @Test
+  void measures_a_decision_against_the_next_meeting_only_if_its_date_is_known() throws Exception {
+    try (ReportingFixture own = new ReportingFixture()) {
+      TenantUser unit = user("stockport", "ben-yardley");
+      own.addDemoCases("stockport");
+      own.importReviews(unit, 1, firstType(unit), "malr", LocalDate.of(2026, 4, 7));
+      List<ReviewLog.Entry> entries =
+          own.casework.boardOverview().log(unit, Optional.empty()).orElseThrow().entries();
+
+      assertThat(entries)
+          .filteredOn(entry -> entry.review().imported())
+          .extracting(ReviewLog.Entry::timeliness)
+          .containsExactly("Not set");
+      assertThat(entries)
+          .filteredOn(
+              entry -> entry.review().decided().isPresent() && entry.review().limit().isPresent())
+          .isNotEmpty()
+          .allMatch(entry -> entry.timeliness().equals("Met"))
+          .allMatch(entry -> entry.review().limit().orElseThrow().length() > 1);
+    }
+  }
+
+  @Test
+  void the_comparison_reads_only_the_reviews_of_its_period() {
+    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2021, 12, 31));
+    fixture.importReviews(MK, 1, "child-rapid-review", "lcspr", LocalDate.of(2022, 1, 1));
+    TenantUser scrutineer = user("mk-together", "imran-qureshi");
+
+    assertThat(
+            fixture
+                .casework
+                .comparisons()
+                .compare(scrutineer, new Years(2021, 1), "")
+                .orElseThrow()
+                .partnerships()
+                .get(0)
+                .openable())
+        .singleElement()
+        .satisfies(review -> assertThat(review.actions()).hasSize(1));
+    assertThat(
+            fixture
+                .casework
+                .comparisons()
+                .compare(scrutineer, new Years(2026, 1), "")
+                .orElseThrow()
+                .partnerships()
+                .get(0)
+                .openable())
+        .isNotEmpty()
+        .noneMatch(ReviewSummary::imported);
+  }
+
+  private static String firstType(TenantUser user) {
+    return view(user, "2026-04").caller().framework().caseTypes().stream()
+        .filter(type -> !PastReviewSummariser.outcomes(type).isEmpty())
+        .findFirst()
+        .orElseThrow()
+        .id();
   }
 
   private static BoardOverview view(TenantUser user, String year) {

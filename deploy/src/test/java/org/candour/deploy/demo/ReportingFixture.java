@@ -97,6 +97,17 @@ final class ReportingFixture implements AutoCloseable {
    * action.
    */
   void importReviews(TenantUser unit, int count, String type, String outcome, LocalDate received) {
+    importReviews(unit, count, type, outcome, received, ActionSummary.Status.REPORTED_DONE);
+  }
+
+  /** The same, with actions that have this status. */
+  void importReviews(
+      TenantUser unit,
+      int count,
+      String type,
+      String outcome,
+      LocalDate received,
+      ActionSummary.Status status) {
     List<PastReview> reviews = new ArrayList<>();
     Optional<LocalDate> signedOff = Optional.of(received.plusMonths(6));
     Optional<LocalDate> done = Optional.of(received.plusMonths(7));
@@ -125,9 +136,9 @@ final class ReportingFixture implements AutoCloseable {
                   false,
                   new PastItem.Progress(
                       "icb",
-                      ActionSummary.Status.REPORTED_DONE,
+                      status,
                       done,
-                      done,
+                      done.filter(day -> !status.isOpen()),
                       Optional.of(ActionPlanEvent.ImpactChecked.Result.IMPROVED),
                       done),
                   "",

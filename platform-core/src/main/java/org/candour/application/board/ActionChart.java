@@ -32,7 +32,7 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
 
   Chart chart() {
     ActionGroups all = ActionGroups.of(viewpoint.rows(), year, viewpoint.summaries().day());
-    OwnRows own = OwnRows.of(viewpoint, all.all(), "action");
+    OwnRows own = rowsToCount(all);
     ActionGroups actions = all.filter(own::includes);
     if (actions.all().isEmpty()) {
       return Chart.empty(
@@ -72,13 +72,46 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
     boolean anyShown = showsAny(counts);
     return new Chart(
         TOPIC,
-        headline(actions, byAgency, counting),
+        headline(actions, byAgency, counting) + own.qualifier(),
         anyShown
             ? Optional.of(new StackedBars(legend, bars, StackedBars.Scale.COUNTS, ""))
             : Optional.empty(),
         Stream.concat(Stream.of("Agency"), ActionGroups.LABELS.stream()).toList(),
         anyShown ? rows : List.of(),
-        ("Completed actions are those of " + year.label() + ". " + own.note()).strip());
+        ("Completed actions are those of "
+                + year.label()
+                + ". "
+                + (actions.all().stream().anyMatch(row -> row.review().imported())
+                    ? "Imported actions have the status that they were imported with. "
+                    : "")
+                + own.note())
+            .strip());
+  }
+
+  /**
+   * Withholding would blank most of a table by agency. A reader who may see most of the actions
+   * gets those exactly instead, with the whole partnership's totals in the note.
+   */
+  private OwnRows rowsToCount(ActionGroups all) {
+    OwnRows whole = OwnRows.of(viewpoint, all.all(), "action");
+    long unopened = whole.counting().unopened();
+    if (viewpoint.purpose() != Viewpoint.Purpose.READER
+        || unopened == 0
+        || 2 * unopened > all.all().size()) {
+      return whole;
+    }
+    OwnRows own = OwnRows.onlyOwn(viewpoint, all.all(), "action");
+    Count total = whole.counting().count(all.all());
+    Count overdue = whole.counting().breakdown(all.groups()).get(0);
+    return total.withheld()
+        ? own
+        : new OwnRows(
+            own.counting(),
+            true,
+            own.note()
+                + " The whole partnership has "
+                + Plural.of(total, "action")
+                + (overdue.withheld() ? "." : ", with " + overdue.text() + " overdue."));
   }
 
   /**

@@ -16,6 +16,8 @@ import org.candour.domain.time.ReportPeriod;
  * @param waiting the first of the things that wait for the reader or the board
  * @param moreWaiting how many more there are
  * @param changes the latest milestones of reviews that the reader can open
+ * @param openActions whether the reader can open a live action that is still open
+ * @param openImportedActions the same for imported actions
  * @param coverage says what the totals cover, and whether they are exact
  * @param sparse whether it has no imported history and few reviews
  */
@@ -33,6 +35,8 @@ public record BoardOverview(
     Chart actions,
     Chart themes,
     Chart timeliness,
+    boolean openActions,
+    boolean openImportedActions,
     String coverage,
     boolean sparse) {
 

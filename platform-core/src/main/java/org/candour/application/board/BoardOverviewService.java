@@ -110,7 +110,7 @@ public record BoardOverviewService(QueryRunner queries) {
     Viewpoint atEnd = today.asAt(year.last());
     List<ReviewSummary> reviews = summaries.reviews();
     WaitingItems items = new WaitingItems(request, summaries);
-    List<BoardOverview.Item> decisions = items.decisions();
+    List<WaitingItems.Decision> decisions = items.decisions();
     LocalDate earliest =
         reviews.stream().map(ReviewSummary::received).findFirst().orElse(summaries.day());
     return new BoardOverview(
@@ -124,15 +124,19 @@ public record BoardOverviewService(QueryRunner queries) {
             .limit(MAX_YEARS)
             .toList(),
         atEnd.summaries().day(),
-        items.nextMeeting(),
-        Stream.concat(decisions.stream().limit(MAX_DECISIONS), items.overdueActions().stream())
+        items.nextMeeting(decisions),
+        Stream.concat(
+                decisions.stream().limit(MAX_DECISIONS).map(WaitingItems.Decision::item),
+                items.overdueActions().stream())
             .toList(),
         Math.max(0, decisions.size() - MAX_DECISIONS),
         items.changes(),
         new LiveReviewChart(request, today).chart(),
         new ActionChart(request.caller().framework().register(), atEnd, year).chart(),
         new ThemeChart(new ThemeIndex(request), atEnd, year).chart(),
-        new TimelinessChart(atEnd, year).chart(),
+        new TimelinessChart(atEnd, year, request.data().calendar()).chart(),
+        items.hasOpenActions(false),
+        items.hasOpenActions(true),
         coverage(summaries, purpose),
         reviews.size() < FEW_REVIEWS && reviews.stream().noneMatch(ReviewSummary::imported));
   }
@@ -173,7 +177,9 @@ public record BoardOverviewService(QueryRunner queries) {
     return scope
         + (summaries.mayOpenAll(summaries.counted())
             ? "You can open every case counted, so numbers are exact. "
-            : "Numbers are exact only where you can open every case counted. ")
+            : summaries.counted().stream().allMatch(summaries::maySee)
+                ? "You can open every live case counted, so numbers are exact. "
+                : "Numbers are exact only where you can see every review counted. ")
         + Viewpoint.CONFLICTS;
   }
 

@@ -14,13 +14,10 @@ record OwnRows(Counting counting, boolean onlyOwn, String note) {
 
   static OwnRows of(Viewpoint viewpoint, List<CountedRow> all, String noun) {
     Counting whole = viewpoint.counting(all);
-    String unopened = Plural.of(Disclosure.PROTECTED.count(whole.unopened()), noun);
     if (whole.hasFewUnopened()) {
-      return new OwnRows(
-          viewpoint.counting(CountedRow.matching(all, row -> viewpoint.mayOpen(row.review()))),
-          true,
-          "This leaves out " + unopened + " that you cannot open.");
+      return onlyOwn(viewpoint, all, noun);
     }
+    String unopened = Plural.of(Disclosure.PROTECTED.count(whole.unopened()), noun);
     return new OwnRows(
         whole,
         false,
@@ -30,7 +27,23 @@ record OwnRows(Counting counting, boolean onlyOwn, String note) {
                 + Disclosure.NOTE);
   }
 
+  /** Counts only the rows that the reader may see one by one. */
+  static OwnRows onlyOwn(Viewpoint viewpoint, List<CountedRow> all, String noun) {
+    List<CountedRow> own = CountedRow.matching(all, row -> viewpoint.maySee(row.review()));
+    return new OwnRows(
+        viewpoint.counting(own),
+        true,
+        "This leaves out "
+            + Plural.of(Disclosure.PROTECTED.count((long) all.size() - own.size()), noun)
+            + " that you cannot open.");
+  }
+
+  /** Returns the end of a headline that may not be true of the whole partnership. */
+  String qualifier() {
+    return onlyOwn ? ", not counting cases closed to you" : "";
+  }
+
   boolean includes(CountedRow row) {
-    return !onlyOwn || counting.viewpoint().mayOpen(row.review());
+    return !onlyOwn || counting.viewpoint().maySee(row.review());
   }
 }

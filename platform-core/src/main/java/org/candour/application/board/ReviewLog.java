@@ -17,6 +17,7 @@ import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.summary.ReviewSummary;
 
 /**
@@ -40,8 +41,12 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
 
   private static final int COLUMN_WIDTH = 28;
 
-  /** One review, with the answers of those who endorse its decision. */
-  public record Entry(ReviewSummary review, String endorsement) {
+  /**
+   * One review, with the answers of those who endorse its decision.
+   *
+   * @param openable whether the reader may open its page
+   */
+  public record Entry(ReviewSummary review, String endorsement, boolean openable, LocalDate today) {
 
     public String outcome() {
       return review.decision().map(ReviewSummary.Decision::label).orElse("");
@@ -55,8 +60,16 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
                   limit
                       .onTime()
                       .map(onTime -> onTime ? "Met" : "Missed")
-                      .orElseGet(() -> "Due " + LondonTime.format(limit.due())))
+                      .orElseGet(() -> unmet(limit)))
           .orElse("Not set");
+    }
+
+    private String unmet(FirstLimit limit) {
+      if (!review.isRunning()) {
+        return "Not measured";
+      }
+      return (limit.isOverdue(today) ? "Overdue: was due " : "Due ")
+          + LondonTime.format(limit.due());
     }
 
     /**
@@ -90,8 +103,14 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
             .toList();
     List<Entry> entries =
         all.stream()
-            .filter(summaries::mayOpen)
-            .map(review -> new Entry(review, endorsement(request, review)))
+            .filter(summaries::maySee)
+            .map(
+                review ->
+                    new Entry(
+                        summaries.forDisplay(review),
+                        endorsement(request, review),
+                        summaries.mayOpen(review),
+                        summaries.day()))
             .toList();
     return new ReviewLog(
         request.caller(),

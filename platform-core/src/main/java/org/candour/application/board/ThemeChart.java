@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.disclosure.Count;
+import org.candour.application.disclosure.Disclosure;
 import org.candour.application.figures.CountedRow;
 import org.candour.application.figures.ThemeIndex;
 import org.candour.application.figures.Viewpoint;
@@ -27,6 +28,15 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
 
     long total() {
       return counts.stream().mapToLong(count -> count.value().orElse(0)).sum();
+    }
+
+    /** Returns whether the withheld counts could take its total above a number. */
+    boolean couldExceed(long number) {
+      return counts.stream().anyMatch(count -> count.withheld() && !count.few())
+          || counts.stream()
+                  .mapToLong(count -> count.value().orElse(Disclosure.THRESHOLD - 1))
+                  .sum()
+              > number;
     }
   }
 
@@ -49,7 +59,7 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
       return Chart.empty(TOPIC, "No themes have been recorded in the last 3 years", "");
     }
     OwnRows own = OwnRows.of(viewpoint, List.copyOf(reviews.values()), "review");
-    List<Line> lines =
+    List<Line> all =
         found.stream()
             .flatMap(themes -> themes.keySet().stream())
             .distinct()
@@ -67,19 +77,22 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
                                                 themes.getOrDefault(theme, List.of()),
                                                 own::includes)))
                             .toList()))
-            .filter(line -> line.total() > 0)
             .sorted(
                 Comparator.comparingLong(Line::total).thenComparingLong(Line::latest).reversed())
-            .limit(MAX_THEMES)
             .toList();
+    List<Line> lines = all.stream().filter(line -> line.total() > 0).limit(MAX_THEMES).toList();
     if (lines.isEmpty()) {
-      return Chart.empty(
-          TOPIC, "No theme came up in enough reviews for its number to be shown", own.note());
+      return Chart.empty(TOPIC, "The number of reviews with each theme is withheld", own.note());
     }
+    long most = lines.get(0).total();
+    List<Line> top =
+        all.stream().skip(1).anyMatch(line -> line.couldExceed(most))
+            ? List.of()
+            : all.stream().filter(line -> line.total() == most).toList();
     List<String> columns = years.stream().map(ThemeChart::shortLabel).toList();
     return new Chart(
         TOPIC,
-        headline(lines.get(0)),
+        headline(top) + own.qualifier(),
         Optional.of(
             new BarGrid(
                 columns,
@@ -89,7 +102,7 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
                             new BarGrid.Line(
                                 line.theme(),
                                 line.counts().stream().map(Count::value).toList(),
-                                line.equals(lines.get(0))))
+                                top.contains(line)))
                     .toList())),
         Stream.concat(Stream.of("Theme"), years.stream().map(ReportPeriod::label)).toList(),
         lines.stream()
@@ -103,7 +116,21 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
             .strip());
   }
 
-  private static String headline(Line top) {
+  /** Names the most common themes, of which there are none if withholding hides the order. */
+  private static String headline(List<Line> tied) {
+    if (tied.isEmpty()) {
+      return "Some numbers are withheld, so the most common theme is not named";
+    }
+    Line top = tied.get(0);
+    if (tied.size() > 1) {
+      return (tied.size() == 2
+              ? "“" + top.theme() + "” and “" + tied.get(1).theme() + "”"
+              : tied.size() + " themes")
+          + " each came up in "
+          + (top.counts().stream().anyMatch(Count::withheld) ? "at least " : "")
+          + Plural.of(top.total(), "review")
+          + " in 3 years";
+    }
     if (top.counts().stream().anyMatch(Count::withheld)) {
       return "“"
           + top.theme()

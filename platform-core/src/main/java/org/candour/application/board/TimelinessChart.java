@@ -1,7 +1,7 @@
 package org.candour.application.board;
 
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,12 +19,15 @@ import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.ReportPeriod;
+import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.progress.FirstLimit;
-import org.candour.engine.progress.StatutoryClock;
 import org.candour.engine.summary.ReviewSummary;
 
-/** Charts the reviews that completed the work under their first time limit in a year. */
-record TimelinessChart(Viewpoint viewpoint, ReportPeriod year) {
+/**
+ * Charts the reviews that completed the work under their first time limit in a year, or ran past
+ * it.
+ */
+record TimelinessChart(Viewpoint viewpoint, ReportPeriod year, WorkingCalendar calendar) {
 
   private static final List<String> RESULTS = List.of("On time", "Late");
 
@@ -33,25 +36,11 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year) {
     List<ReviewSummary> reviews = viewpoint.reviews();
     List<CountedRow> all =
         CountedRow.dated(
-            reviews,
-            year,
-            review -> review.limit().flatMap(FirstLimit::met).map(FirstLimit.Met::day));
+            reviews, year, review -> review.limitMeasuredOn(viewpoint.summaries().day()));
     List<CountedRow> unlimited =
         CountedRow.dated(
             reviews, year, review -> review.decided().filter(day -> review.limit().isEmpty()));
-    List<CountedRow> waiting =
-        CountedRow.dated(
-            reviews,
-            year,
-            review ->
-                review
-                    .limit()
-                    .filter(limit -> review.isRunning() && limit.met().isEmpty())
-                    .map(FirstLimit::due)
-                    .filter(viewpoint.summaries().day()::isAfter));
-    String leftOut =
-        leftOut(unlimited, "decision", " without a time limit")
-            + leftOut(waiting, "review", " still open after the limit");
+    String leftOut = leftOut(unlimited, "decision", " without a time limit");
     if (all.isEmpty()) {
       return Chart.empty(
           topic,
@@ -77,7 +66,8 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year) {
         counts.get(0).text()
             + " of "
             + Plural.of(met.size(), "review")
-            + " met the first time limit";
+            + " met the first time limit"
+            + own.qualifier();
     if (own.counting().isExact()) {
       return dots(topic, headline, met, note);
     }
@@ -108,56 +98,64 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year) {
         : " Not counted: " + Plural.of(viewpoint.counting(rows).count(rows), noun) + what + ".";
   }
 
-  /** Limits in different units cannot share an axis, so only the most common unit is drawn. */
-  private static Chart dots(String topic, String headline, List<CountedRow> met, String note) {
-    Map<StatutoryClock.Unit, List<CountedRow>> byUnit =
+  /** Each type of review has its own lane, unless they all have the same limit. */
+  private Chart dots(String topic, String headline, List<CountedRow> met, String note) {
+    Map<List<String>, List<CountedRow>> byType =
         met.stream()
             .collect(
-                Collectors.groupingBy(row -> limit(row).unit(), TreeMap::new, Collectors.toList()));
-    List<CountedRow> drawn = Collections.max(byUnit.values(), Comparator.comparingInt(List::size));
-    String unit = unitOf(limit(drawn.get(0)));
-    Map<String, List<CountedRow>> byType =
-        drawn.stream()
-            .collect(
                 Collectors.groupingBy(
-                    row -> row.review().typeName(), TreeMap::new, Collectors.toList()));
+                    row -> List.of(row.review().typeName(), unitOf(limit(row))),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    List<String> units = met.stream().map(row -> unitOf(limit(row))).distinct().toList();
     boolean oneLimit =
-        byType.values().stream().map(TimelinessChart::usualLength).distinct().count() == 1;
+        units.size() == 1
+            && byType.values().stream().map(TimelinessChart::usualLength).distinct().count() == 1;
     List<DotPlot.Lane> lanes =
         oneLimit
-            ? List.of(lane("", drawn, unit))
-            : byType.entrySet().stream()
-                .map(type -> lane(type.getKey(), type.getValue(), unit))
+            ? List.of(lane("", met))
+            : byType.values().stream()
+                .map(rows -> lane(rows.get(0).review().typeName(), rows))
                 .toList();
     return new Chart(
         topic,
         headline,
-        Optional.of(new DotPlot(lanes, Sentence.capitalise(unit) + "s taken")),
+        Optional.of(
+            new DotPlot(
+                lanes,
+                units.size() == 1
+                    ? Sentence.capitalise(units.get(0)) + "s taken"
+                    : "Time taken, in the units of each limit")),
         List.of("Review", "Time taken", "Its limit", "Result"),
-        met.stream()
-            .map(
-                row ->
-                    List.of(
-                        row.review().reference(),
-                        Plural.of(used(row), unitOf(limit(row))),
-                        Plural.of(limit(row).length(), unitOf(limit(row))),
-                        RESULTS.get(isLate(row) ? 1 : 0)))
-            .toList(),
-        ("Each mark is one review."
-                + (drawn.size() < met.size()
-                    ? " Those whose limit is not in " + unit + "s are only in the table. "
-                    : " ")
+        met.stream().map(this::cells).toList(),
+        ("Each mark is one review. "
+                + (met.stream().anyMatch(row -> limit(row).met().isEmpty())
+                    ? "A review that is still open after its limit counts as late. "
+                    : "")
                 + note)
             .strip());
   }
 
-  private static DotPlot.Lane lane(String label, List<CountedRow> rows, String unit) {
+  private List<String> cells(CountedRow row) {
+    FirstLimit limit = limit(row);
+    return List.of(
+        viewpoint.summaries().forDisplay(row.review()).reference(),
+        Plural.of(used(row), unitOf(limit)) + (limit.met().isEmpty() ? " so far" : ""),
+        Plural.of(limit.length(), unitOf(limit)),
+        RESULTS.get(isLate(row) ? 1 : 0));
+  }
+
+  /** No line is drawn unless most of the reviews have the same limit. */
+  private DotPlot.Lane lane(String label, List<CountedRow> rows) {
     int length = usualLength(rows);
+    String unit = unitOf(limit(rows.get(0)));
+    boolean shared =
+        2 * rows.stream().filter(row -> limit(row).length() == length).count() > rows.size();
     return new DotPlot.Lane(
         label,
         "",
-        OptionalInt.of(length),
-        "Limit: " + Plural.of(length, unit),
+        shared ? OptionalInt.of(length) : OptionalInt.empty(),
+        shared ? "Limit: " + Plural.of(length, unit) : "Limits vary (" + unit + "s)",
         rows.stream().map(row -> new DotPlot.Dot(used(row), isLate(row))).toList());
   }
 
@@ -179,11 +177,11 @@ record TimelinessChart(Viewpoint viewpoint, ReportPeriod year) {
     return row.review().limit().orElseThrow();
   }
 
-  private static int used(CountedRow row) {
-    return limit(row).met().orElseThrow().used();
+  private int used(CountedRow row) {
+    return limit(row).usedBy(viewpoint.summaries().day(), calendar);
   }
 
   private static boolean isLate(CountedRow row) {
-    return !limit(row).onTime().orElseThrow();
+    return !limit(row).onTime().orElse(false);
   }
 }

@@ -29,7 +29,7 @@ import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
 
 /** Finds what waits for the reader or, for those who serve and scrutinise it, for the board. */
@@ -75,13 +75,22 @@ final class WaitingItems {
         .collect(Collectors.toSet());
   }
 
-  Optional<BoardOverview.Meeting> nextMeeting() {
+  /** A decision, and the code of whoever makes it. */
+  record Decision(String owner, BoardOverview.Item item) {}
+
+  /** Returns the next meeting that can make all these decisions. */
+  Optional<BoardOverview.Meeting> nextMeeting(List<Decision> decisions) {
     return request
         .tx()
         .meetings()
         .upcoming(request.partnership(), LondonTime.startOf(summaries.day()))
         .stream()
-        .filter(meeting -> isWanted.test(new Owner.OfBody(meeting.body(), meeting.body())))
+        .filter(
+            meeting -> {
+              Owner body = new Owner.OfBody(meeting.body(), meeting.body());
+              return isWanted.test(body)
+                  && decisions.stream().allMatch(decision -> decision.owner().equals(body.code()));
+            })
         .min(Comparator.comparing(MeetingRow::startsAt))
         .map(
             meeting ->
@@ -90,7 +99,7 @@ final class WaitingItems {
   }
 
   /** Returns the decisions that can be made now, most urgent first. */
-  List<BoardOverview.Item> decisions() {
+  List<Decision> decisions() {
     Map<SummaryRepository.ReviewKey, ReviewSummary> open =
         summaries.counted().stream()
             .filter(row -> !row.imported() && row.isRunning() && summaries.mayOpen(row))
@@ -117,7 +126,7 @@ final class WaitingItems {
         .toList();
   }
 
-  private Optional<BoardOverview.Item> decision(ReviewSummary review, OpenTaskRow task) {
+  private Optional<Decision> decision(ReviewSummary review, OpenTaskRow task) {
     return framework
         .pathway(review.type())
         .flatMap(type -> type.step(task.step()))
@@ -140,24 +149,25 @@ final class WaitingItems {
                       + task.dueAt()
                           .map(due -> " Due " + LondonTime.format(LondonTime.lastDay(due)) + ".")
                           .orElse("");
-              return new BoardOverview.Item(
-                  signOff ? "To sign off" : "To decide",
-                  review.reference() + ": " + Sentence.uncapitalise(task.name()),
-                  detail,
-                  review.path());
+              return new Decision(
+                  step.owner().code(),
+                  new BoardOverview.Item(
+                      signOff ? "To sign off" : "To decide",
+                      review.reference() + ": " + Sentence.uncapitalise(task.name()),
+                      detail,
+                      review.path()));
             });
   }
 
-  /** Returns the overdue actions that the reader can open, as one item. */
+  /** Returns the overdue actions that the reader may see, as one item. */
   Optional<BoardOverview.Item> overdueActions() {
-    List<ReviewSummary> open = summaries.counted().stream().filter(summaries::mayOpen).toList();
+    List<ReviewSummary> seen = summaries.counted().stream().filter(summaries::maySee).toList();
     List<CountedRow> overdue =
         CountedRow.actions(
-            open, action -> action.due().filter(due -> action.isOverdue(summaries.day())));
-    String scope =
-        open.size() == summaries.counted().size()
-            ? ""
-            : " This counts only the cases that you can open.";
+            seen, action -> action.due().filter(due -> action.isOverdue(summaries.day())));
+    long imported = overdue.stream().filter(row -> row.review().imported()).count();
+    boolean partial = seen.size() < summaries.counted().size();
+    String importedPath = request.caller().readsHistory() ? "history?actions=open" : "overview";
     return overdue.stream()
         .map(CountedRow::day)
         .min(Comparator.naturalOrder())
@@ -165,13 +175,24 @@ final class WaitingItems {
             oldest ->
                 new BoardOverview.Item(
                     "To challenge",
-                    Plural.of(overdue.size(), "overdue action"),
+                    (partial ? "At least " : "") + Plural.of(overdue.size(), "overdue action"),
                     (overdue.size() == 1 ? "It" : "The oldest")
-                        + " was due in "
-                        + ReportPeriod.monthOf(oldest)
+                        + " was due on "
+                        + LondonTime.format(oldest)
                         + "."
-                        + scope,
-                    "actions?which=overdue"));
+                        + (imported == 0
+                            ? ""
+                            : " This includes " + imported + " from imported history.")
+                        + (partial ? " Cases that you cannot open may have more." : ""),
+                    imported < overdue.size() ? "actions?which=overdue" : importedPath));
+  }
+
+  /** Returns whether the reader may open an action, live or imported, that is still open. */
+  boolean hasOpenActions(boolean imported) {
+    return summaries.counted().stream()
+        .filter(row -> row.imported() == imported && summaries.mayOpen(row))
+        .flatMap(row -> row.actions().stream())
+        .anyMatch(ActionSummary::isOpen);
   }
 
   List<BoardOverview.Item> changes() {

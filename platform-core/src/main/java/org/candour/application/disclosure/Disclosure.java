@@ -16,7 +16,7 @@ public enum Disclosure {
 
   /** Explains withheld numbers below a chart or table. */
   public static final String NOTE =
-      "Numbers from 1 to 4 are withheld (*), with any others from which they could be worked out.";
+      "Numbers from 1 to 4 are withheld (* in a chart), with any others from which they could be worked out.";
 
   public static Disclosure of(boolean opensEveryCase) {
     return opensEveryCase ? EXACT : PROTECTED;

@@ -16,7 +16,7 @@ public record ActionGroups(
 
   /**
    * Groups the actions of reviews that are already taken back to {@code day}. No one reports on an
-   * imported action, so it counts as in progress only until the period in which it was due.
+   * imported action, so one without a due date is in progress only in the period of its agreement.
    */
   public static ActionGroups of(List<ReviewSummary> reviews, ReportPeriod period, LocalDate day) {
     return new ActionGroups(

@@ -52,12 +52,16 @@ public record Viewpoint(
     return summaries.mayOpen(row);
   }
 
+  public boolean maySee(ReviewSummary row) {
+    return summaries.maySee(row);
+  }
+
   /** Returns the rule for figures about these rows. */
   public Counting counting(List<CountedRow> population) {
     long unopened =
         purpose == Purpose.RELEASE
             ? 0
-            : population.stream().filter(row -> !mayOpen(row.review())).count();
+            : population.stream().filter(row -> !maySee(row.review())).count();
     return new Counting(
         this, Disclosure.of(purpose == Purpose.READER && unopened == 0), unopened, alsoGivenBy);
   }

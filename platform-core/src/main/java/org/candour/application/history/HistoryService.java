@@ -84,6 +84,18 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
                     PAGE_SIZE)));
   }
 
+  /** Returns the past reviews that have an action still open, latest first. */
+  public Optional<List<PastReview>> withOpenActions(TenantUser user) {
+    return read(
+        user,
+        "Imported history",
+        request ->
+            Optional.of(
+                repository(request).all(request.partnership()).stream()
+                    .filter(review -> !review.openActions().isEmpty())
+                    .toList()));
+  }
+
   /** Counts the past reviews whose retention period has ended. */
   public long countDueForDisposal(TenantUser user) {
     return queries
@@ -126,7 +138,7 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static boolean mayRead(RequestContext request) {
-    return request.caller().inBusinessUnit() || request.caller().scrutineer();
+    return request.caller().readsHistory();
   }
 
   /** Deletes a past review, or one of its items, for good. */

@@ -27,7 +27,12 @@ public record Comparison(
 
   /** Returns the charts of outcomes, time to decide, time to publish and actions, in that order. */
   public List<Chart> charts() {
-    ComparisonCharts charts = new ComparisonCharts(this);
+    return charts(this);
+  }
+
+  /** Returns the charts, with headlines about the same partnerships as those on screen. */
+  List<Chart> charts(Comparison onScreen) {
+    ComparisonCharts charts = new ComparisonCharts(this, onScreen.partnerships());
     return List.of(charts.outcomes(), charts.decisions(), charts.reports(), charts.actions());
   }
 
@@ -62,7 +67,7 @@ public record Comparison(
     }
   }
 
-  GeneratedPaper toPaper() {
+  GeneratedPaper toPaper(Comparison onScreen) {
     List<Passage> passages = new ArrayList<>();
     passages.add(
         new Passage.Words(
@@ -74,7 +79,7 @@ public record Comparison(
                 + LondonTime.format(day)
                 + ". Each partnership is measured against its own time limit."));
     notes().forEach(note -> passages.add(new Passage.Words(note)));
-    for (Chart chart : charts()) {
+    for (Chart chart : charts(onScreen)) {
       passages.add(new Passage.Heading(chart.topic()));
       passages.addAll(chart.toPassages());
     }

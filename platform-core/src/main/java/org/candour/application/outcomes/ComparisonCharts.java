@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,8 +21,11 @@ import org.candour.domain.rule.Sentence;
 
 /**
  * Draws a comparison. Each headline is a fixed sentence, filled only from figures that are shown.
+ *
+ * @param onScreen the same partnerships' figures as the reader sees them. They choose whom a
+ *     headline is about, so that withholding never moves a finding to another partnership
  */
-record ComparisonCharts(Comparison comparison) {
+record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen) {
 
   private static final List<Tone> TONES =
       List.of(Tone.NAVY, Tone.SKY, Tone.BLUE, Tone.MIST, Tone.GREY, Tone.REST);
@@ -123,7 +127,7 @@ record ComparisonCharts(Comparison comparison) {
             .toList();
     return chart(
         Sentence.capitalise(comparison.concept()) + " outcomes",
-        outlier(categories).orElseGet(this::total),
+        outlier().orElseGet(this::total),
         categories.isEmpty()
             ? Optional.empty()
             : Optional.of(
@@ -162,20 +166,29 @@ record ComparisonCharts(Comparison comparison) {
   }
 
   /** Describes the outcome that one partnership chooses most in excess of the others. */
-  private Optional<String> outlier(List<String> categories) {
+  private Optional<String> outlier() {
+    if (onScreen.stream()
+        .anyMatch(
+            figures ->
+                figures.decided().withheld()
+                    || figures.outcomes().values().stream().anyMatch(Count::withheld))) {
+      return Optional.empty();
+    }
+    List<String> categories =
+        onScreen.stream()
+            .flatMap(figures -> figures.outcomes().keySet().stream())
+            .filter(category -> !category.isEmpty())
+            .distinct()
+            .sorted(Comparator.reverseOrder())
+            .toList();
     Optional<String> headline = Optional.empty();
     long widest = MIN_GAP_PERCENT - 1;
+    long decided = onScreen.stream().mapToLong(figures -> number(figures.decided())).sum();
     for (String category : categories) {
-      if (category.isEmpty()
-          || all().stream()
-              .anyMatch(
-                  figures ->
-                      outcome(figures, category).withheld() || figures.decided().withheld())) {
-        continue;
-      }
-      long chosen = all().stream().mapToLong(figures -> number(outcome(figures, category))).sum();
-      long decided = all().stream().mapToLong(figures -> number(figures.decided())).sum();
-      for (PartnershipFigures figures : all()) {
+      long chosen =
+          onScreen.stream().mapToLong(figures -> number(outcome(figures, category))).sum();
+      for (int index = 0; index < onScreen.size(); index++) {
+        PartnershipFigures figures = onScreen.get(index);
         long own = number(figures.decided());
         if (own < MIN_DECISIONS || decided - own < MIN_DECISIONS) {
           continue;
@@ -184,20 +197,41 @@ record ComparisonCharts(Comparison comparison) {
         long elsewhere = percent(chosen - number(outcome(figures, category)), decided - own);
         if (here - elsewhere > widest) {
           widest = here - elsewhere;
-          headline =
-              Optional.of(
-                  label(figures)
-                      + " chose "
-                      + Sentence.uncapitalise(PartnershipFigures.outcomeLabel(category))
-                      + " in "
-                      + here
-                      + "% of decisions, against "
-                      + elsewhere
-                      + "% elsewhere");
+          headline = describeOutlier(all().get(index), category, here, elsewhere);
         }
       }
     }
     return headline;
+  }
+
+  /** The share elsewhere is left out if it would reveal the sum of withheld numbers. */
+  private Optional<String> describeOutlier(
+      PartnershipFigures outlier, String category, long here, long elsewhere) {
+    Predicate<PartnershipFigures> shown =
+        figures -> !outcome(figures, category).withheld() && !figures.decided().withheld();
+    if (!shown.test(outlier)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        label(outlier)
+            + " chose "
+            + Sentence.uncapitalise(PartnershipFigures.outcomeLabel(category))
+            + " in "
+            + here
+            + "% of decisions"
+            + (all().stream().allMatch(shown) ? ", against " + elsewhere + "% elsewhere" : ""));
+  }
+
+  /**
+   * Returns the figures, as shown here, of the partnership that has the highest score on screen.
+   */
+  private Optional<PartnershipFigures> highest(
+      Predicate<PartnershipFigures> eligible, ToLongFunction<PartnershipFigures> score) {
+    return IntStream.range(0, onScreen.size())
+        .boxed()
+        .filter(index -> eligible.test(onScreen.get(index)))
+        .max(Comparator.comparingLong(index -> score.applyAsLong(onScreen.get(index))))
+        .map(all()::get);
   }
 
   Chart decisions() {
@@ -296,31 +330,54 @@ record ComparisonCharts(Comparison comparison) {
       String verb,
       String noun,
       String ifNone) {
-    List<PartnershipFigures.Timeliness> results = all().stream().map(measure).toList();
-    if (results.stream()
-        .anyMatch(result -> result.late().withheld() || result.onTime().withheld())) {
-      return "Some numbers of late" + noun + " are withheld";
-    }
+    Predicate<PartnershipFigures> shown =
+        figures ->
+            !measure.apply(figures).late().withheld()
+                && !measure.apply(figures).onTime().withheld();
     ToLongFunction<PartnershipFigures> late = figures -> number(measure.apply(figures).late());
     ToLongFunction<PartnershipFigures> measured =
         figures -> late.applyAsLong(figures) + number(measure.apply(figures).onTime());
-    return all().stream()
-        .filter(figures -> late.applyAsLong(figures) > 0)
-        .max(
-            Comparator.comparingLong(
-                figures -> percent(late.applyAsLong(figures), measured.applyAsLong(figures))))
+    Optional<PartnershipFigures> worst =
+        highest(
+                shown.and(figures -> late.applyAsLong(figures) > 0),
+                figures -> percent(late.applyAsLong(figures), measured.applyAsLong(figures)))
+            .filter(shown);
+    if (worst.isPresent()) {
+      return label(worst.get())
+          + verb
+          + late.applyAsLong(worst.get())
+          + " of "
+          + measured.applyAsLong(worst.get())
+          + noun;
+    }
+    if (all().stream().anyMatch(figures -> measure.apply(figures).late().withheld())) {
+      return "Some numbers of late" + noun + " are withheld";
+    }
+    if (all().stream().mapToLong(late).sum() > 0) {
+      return "Some numbers of" + noun + " on time are withheld";
+    }
+    return all().stream().allMatch(shown) && all().stream().mapToLong(measured).sum() == 0
+        ? "No" + noun + " can be measured yet"
+        : ifNone;
+  }
+
+  private String slowestToPublish() {
+    Predicate<PartnershipFigures> shown = figures -> figures.toPublication().median().isPresent();
+    boolean anyWithheld =
+        all().stream().anyMatch(figures -> figures.toPublication().reached().withheld());
+    return highest(shown, figures -> figures.toPublication().median().getAsLong())
+        .filter(shown)
         .map(
             figures ->
                 label(figures)
-                    + verb
-                    + late.applyAsLong(figures)
-                    + " of "
-                    + measured.applyAsLong(figures)
-                    + noun)
+                    + " typically publishes "
+                    + figures.toPublication().median().getAsLong()
+                    + " days after the referral"
+                    + (all().stream().filter(shown).count() > 1 ? ", the longest shown" : ""))
         .orElse(
-            all().stream().mapToLong(measured).sum() == 0
-                ? "No" + noun + " can be measured yet"
-                : ifNone);
+            anyWithheld
+                ? "Some times to publication are withheld"
+                : "No time to publication can be shown");
   }
 
   Chart reports() {
@@ -339,17 +396,7 @@ record ComparisonCharts(Comparison comparison) {
             .toList();
     return chart(
         "Time to sign-off and publication",
-        all().stream()
-            .filter(figures -> figures.toPublication().median().isPresent())
-            .max(Comparator.comparingLong(figures -> figures.toPublication().median().getAsLong()))
-            .map(
-                figures ->
-                    label(figures)
-                        + " typically publishes "
-                        + figures.toPublication().median().getAsLong()
-                        + " days after the referral"
-                        + (lines.size() > 1 ? ", the longest shown" : ""))
-            .orElse("No time to publication can be shown"),
+        slowestToPublish(),
         lines.isEmpty()
             ? Optional.empty()
             : Optional.of(new BarGrid(List.of("To sign-off", "To publication"), lines)),

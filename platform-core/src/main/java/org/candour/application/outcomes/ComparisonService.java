@@ -1,5 +1,6 @@
 package org.candour.application.outcomes;
 
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,19 +33,22 @@ public record ComparisonService(QueryRunner queries) {
    * @param concept the type of review; if empty, the one that most policies classify outcomes for
    */
   public Optional<Comparison> compare(PersonId person, Years years, String concept) {
-    return compare(partnerships(person), years, concept, false);
+    return compare(read(partnerships(person), years), years, concept, false);
   }
 
   /** Returns the figures of one partnership alone. */
   public Optional<Comparison> compare(TenantUser user, Years years, String concept) {
-    return compare(List.of(user), years, concept, false);
+    return compare(read(List.of(user), years), years, concept, false);
   }
 
   /** Returns a board paper, which always covers the standard period and withholds small numbers. */
   public Optional<GeneratedPaper> paper(PersonId person, String concept) {
-    return compare(
-            partnerships(person), Years.standard(LondonTime.dayOf(queries.now())), concept, true)
-        .map(Comparison::toPaper);
+    Years years = Years.standard(LondonTime.dayOf(queries.now()));
+    List<Source> sources = read(partnerships(person), years);
+    return compare(sources, years, concept, false)
+        .flatMap(
+            onScreen ->
+                compare(sources, years, concept, true).map(paper -> paper.toPaper(onScreen)));
   }
 
   private List<TenantUser> partnerships(PersonId person) {
@@ -57,14 +61,17 @@ public record ComparisonService(QueryRunner queries) {
         .toList();
   }
 
-  private Optional<Comparison> compare(
-      List<TenantUser> users, Years years, String wanted, boolean forPaper) {
-    List<Source> sources =
-        users.stream()
-            .flatMap(
-                user -> queries.find(user, ReadKind.COMPARISON, ComparisonService::read).stream())
-            .sorted(Comparator.comparing(source -> source.caller().framework().name()))
-            .toList();
+  private List<Source> read(List<TenantUser> users, Years years) {
+    return users.stream()
+        .flatMap(
+            user ->
+                queries.find(user, ReadKind.COMPARISON, request -> read(request, years)).stream())
+        .sorted(Comparator.comparing(source -> source.caller().framework().name()))
+        .toList();
+  }
+
+  private static Optional<Comparison> compare(
+      List<Source> sources, Years years, String wanted, boolean forPaper) {
     List<String> concepts =
         concepts(sources.stream().map(source -> source.caller().framework()).toList());
     if (sources.isEmpty() || !(wanted.isEmpty() || concepts.contains(wanted))) {
@@ -86,17 +93,23 @@ public record ComparisonService(QueryRunner queries) {
                 .toList()));
   }
 
-  private static Optional<Source> read(RequestContext request) {
+  private static Optional<Source> read(RequestContext request, Years years) {
     if (!request.caller().scrutinises()) {
       return Optional.empty();
     }
     request.accessLog().logComparison(request.caller());
-    ReviewSummaries summaries = new ReviewSummaryQuery(request).read();
+    ReviewSummaries summaries =
+        new ReviewSummaryQuery(request)
+            .readReceived(LocalDate.of(years.first(), 1, 1), LocalDate.of(years.last(), 12, 31));
     return Optional.of(
         new Source(
             request.caller(),
             summaries,
-            summaries.counted().size() < summaries.includingConflicts().size()));
+            !request
+                .tx()
+                .parties()
+                .casesExcluding(request.partnership(), request.person())
+                .isEmpty()));
   }
 
   /**

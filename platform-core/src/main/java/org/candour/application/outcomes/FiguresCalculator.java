@@ -49,7 +49,7 @@ final class FiguresCalculator {
         summaries.reviews().stream()
             .filter(row -> row.concept().equals(concept) && years.covers(row.received()))
             .toList();
-    this.seen = row -> !forPaper && summaries.mayOpen(row);
+    this.seen = row -> !forPaper && summaries.maySee(row);
     this.exact = !forPaper && rows.stream().allMatch(seen);
     this.available = exact || years.equals(Years.standard(summaries.day()));
   }
@@ -80,7 +80,7 @@ final class FiguresCalculator {
                 .flatMap(
                     row -> row.actions().stream().map(action -> Map.entry(row, onTime(action))))
                 .toList()),
-        rows.stream().filter(seen).toList());
+        rows.stream().filter(seen).map(summaries::forDisplay).toList());
   }
 
   private Optional<Boolean> onTime(ActionSummary action) {

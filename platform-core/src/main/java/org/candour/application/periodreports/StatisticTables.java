@@ -102,10 +102,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
   ReportTable timeliness() {
     List<ReviewSummary> reviews = draft.reviews(section);
     List<CountedRow> met =
-        CountedRow.dated(
-            reviews,
-            draft.period,
-            review -> review.limit().flatMap(FirstLimit::met).map(FirstLimit.Met::day));
+        CountedRow.dated(reviews, draft.period, review -> review.limitMeasuredOn(draft.asAt()));
     Predicate<CountedRow> onTime =
         row -> row.review().limit().flatMap(FirstLimit::onTime).orElse(false);
     Map<String, List<CountedRow>> groups = new LinkedHashMap<>();

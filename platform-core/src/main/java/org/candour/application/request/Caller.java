@@ -110,6 +110,11 @@ public record Caller(
                     authority.scrutinises(user.person())));
   }
 
+  /** Returns whether the user may read the text of imported history. */
+  public boolean readsHistory() {
+    return inBusinessUnit || scrutineer;
+  }
+
   /**
    * Returns whether the user may see the access log, as the business unit and the scrutineer may.
    */

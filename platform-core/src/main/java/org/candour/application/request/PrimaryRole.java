@@ -20,7 +20,7 @@ import org.candour.engine.validation.Authority;
 
 /**
  * The role that selects a user's menu and home page: the first of these that applies to them. It
- * grants no permissions.
+ * opens no record.
  */
 public enum PrimaryRole {
   BUSINESS_UNIT,

@@ -11,7 +11,8 @@ import org.candour.engine.summary.ReviewSummary;
  * Every review and matter of a partnership as at one day, for one reader.
  *
  * <p>The rows include those that the reader may not open, so that totals are whole. Show a row, or
- * a small number, only where {@link #mayOpen} allows it.
+ * a small number, only where {@link #maySee} allows it, and its text only where {@link #mayOpen}
+ * does.
  */
 public final class ReviewSummaries {
   private final LocalDate day;
@@ -22,6 +23,8 @@ public final class ReviewSummaries {
   public enum Access {
     /** They read the review in full. */
     OPEN,
+    /** They oversee reviews, so they see its dates and outcome, but none of its text. */
+    WITHOUT_TEXT,
     /** It is in their totals, but they may not see it alone. */
     COUNTED,
     /** They have a conflict of interest in its case, so it is in none of their totals. */
@@ -75,7 +78,17 @@ public final class ReviewSummaries {
     return access(row) == Access.OPEN;
   }
 
-  /** Returns whether the reader may open all these rows, and so may see exact numbers of them. */
+  /** Returns whether the reader may see the row alone, and so exact numbers of such rows. */
+  public boolean maySee(ReviewSummary row) {
+    return mayOpen(row) || access(row) == Access.WITHOUT_TEXT;
+  }
+
+  /** Returns a row for display. An imported reference is free text, which may include a name. */
+  public ReviewSummary forDisplay(ReviewSummary row) {
+    return mayOpen(row) ? row : row.withReference("Past review");
+  }
+
+  /** Returns whether the reader may open all these rows. */
   public boolean mayOpenAll(Collection<ReviewSummary> some) {
     return some.stream().allMatch(this::mayOpen);
   }

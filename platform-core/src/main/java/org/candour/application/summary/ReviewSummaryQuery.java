@@ -1,5 +1,6 @@
 package org.candour.application.summary;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,14 +8,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.candour.application.request.Caller;
 import org.candour.application.request.PartnershipData;
+import org.candour.application.request.PrimaryRole;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.history.HistoryRepository;
+import org.candour.application.store.history.PastReview;
 import org.candour.application.store.summary.SummaryRepository;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.summary.CaseSummary;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -26,18 +35,31 @@ public record ReviewSummaryQuery(RequestContext request) {
 
   /** Returns the summaries as they are today. */
   public ReviewSummaries read() {
-    Map<String, CaseSummary> cases = new HashMap<>(repository().current(request.partnership()));
+    return read(
+        repository().current(request.partnership()),
+        history().withoutText(request.partnership()),
+        row -> true);
+  }
+
+  /** Returns the summaries of only the reviews and matters received between two days, inclusive. */
+  public ReviewSummaries readReceived(LocalDate first, LocalDate last) {
+    return read(
+        repository().changedSince(request.partnership(), first),
+        history().receivedBetween(request.partnership(), first, last),
+        row -> !row.received().isBefore(first) && !row.received().isAfter(last));
+  }
+
+  private ReviewSummaries read(
+      Map<String, CaseSummary> stored, List<PastReview> imported, Predicate<ReviewSummary> wanted) {
+    Map<String, CaseSummary> cases = new HashMap<>(stored);
     cases.putAll(
         new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now())
             .rebuild("", Integer.MAX_VALUE));
     List<ReviewSummary> rows = new ArrayList<>();
     cases.values().forEach(summary -> rows.addAll(summary.reviews()));
     PastReviewSummariser past = new PastReviewSummariser(request.data());
-    request
-        .tx()
-        .repository(HistoryRepository.class)
-        .withoutText(request.partnership())
-        .forEach(review -> rows.add(past.summarise(review)));
+    imported.forEach(review -> rows.add(past.summarise(review)));
+    rows.removeIf(wanted.negate());
     return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases));
   }
 
@@ -62,7 +84,11 @@ public record ReviewSummaryQuery(RequestContext request) {
                             .filter(summary -> hasDeclared(summary) && !isBlinded(summary, key))
                             .isPresent())
                 .collect(Collectors.toSet());
+    boolean seesHistory = !scope.everyCase() && overseesReviews();
     return row -> {
+      if (row.imported() && seesHistory) {
+        return ReviewSummaries.Access.WITHOUT_TEXT;
+      }
       if (conflicts.contains(row.subject())) {
         return ReviewSummaries.Access.CONFLICT;
       }
@@ -71,6 +97,21 @@ public record ReviewSummaryQuery(RequestContext request) {
           ? ReviewSummaries.Access.OPEN
           : ReviewSummaries.Access.COUNTED;
     };
+  }
+
+  /** Whether the caller is a chair, audits decisions, or sits on a body that decides reviews. */
+  private boolean overseesReviews() {
+    Caller caller = request.caller();
+    if (caller.role() == PrimaryRole.CHAIR || caller.scrutinises()) {
+      return true;
+    }
+    Owner.ResolutionContext seats =
+        caller.framework().seats(request.data().appointments().at(request.now()), Facts.none());
+    return caller.framework().caseTypes().stream()
+        .flatMap(type -> ReviewOutcome.mainDecisions(type).stream())
+        .map(Step::owner)
+        .filter(Owner.OfBody.class::isInstance)
+        .anyMatch(body -> body.isHeldBy(request.person(), LondonTime.dayOf(request.now()), seats));
   }
 
   private boolean hasDeclared(CaseSummary summary) {
@@ -91,6 +132,10 @@ public record ReviewSummaryQuery(RequestContext request) {
         .unseen()
         .stream()
         .anyMatch(step -> step.review().equals(key.review()));
+  }
+
+  private HistoryRepository history() {
+    return request.tx().repository(HistoryRepository.class);
   }
 
   private SummaryRepository repository() {

@@ -17,7 +17,7 @@ final class BarLayout {
   static void paint(StackedBars plot, Canvas canvas) {
     List<StackedBars.Bar> bars = plot.bars();
     double left =
-        Canvas.labelWidth(bars.stream().flatMap(bar -> Stream.of(bar.label(), bar.detail())), 36);
+        canvas.labelWidth(bars.stream().flatMap(bar -> Stream.of(bar.label(), bar.detail())), 36);
     int rowHeight = ROW_HEIGHT + (bars.stream().anyMatch(bar -> !bar.warning().isEmpty()) ? 8 : 0);
     int top = rowHeight - ROW_HEIGHT + 8;
     int bottom = top + rowHeight * bars.size() - 8;
@@ -31,7 +31,7 @@ final class BarLayout {
     double room =
         RIGHT_EDGE - left - bars.stream().mapToDouble(BarLayout::withheldWidth).max().orElse(0);
     if (plot.scale() == StackedBars.Scale.MEASURED) {
-      int interval = Canvas.tickInterval(longest);
+      int interval = canvas.tickInterval(longest);
       longest = Math.ceil(longest / interval) * interval;
       for (int tick = 0; tick <= longest; tick += interval) {
         double x = left + room * tick / longest;
@@ -58,7 +58,7 @@ final class BarLayout {
     }
     if (!plot.axis().isEmpty()) {
       bottom += Canvas.LINE_HEIGHT + 2;
-      canvas.centredText((left + RIGHT_EDGE) / 2, bottom, plot.axis(), Tone.GREY, false);
+      canvas.caption((left + RIGHT_EDGE) / 2, bottom, plot.axis());
     }
     canvas.setHeight(bottom + 6);
   }
@@ -76,7 +76,7 @@ final class BarLayout {
       if (width > 0) {
         Tone tone = legend.get(part.series()).tone();
         canvas.add(new Mark.Box(x, y, width, BAR_HEIGHT, tone, true));
-        if (!part.text().isEmpty() && Canvas.widthOf(part.text()) <= width) {
+        if (!part.text().isEmpty() && canvas.widthOf(part.text()) <= width) {
           canvas.centredText(x + width / 2, y + 19, part.text(), tone.contrast(), true);
         }
         x += width;
@@ -88,7 +88,7 @@ final class BarLayout {
     }
     if (!bar.warning().isEmpty()) {
       canvas.text(
-          Math.max(left, x - Canvas.widthOf(bar.warning())), y - 5, bar.warning(), Tone.RED, true);
+          Math.max(left, x - canvas.widthOf(bar.warning())), y - 5, bar.warning(), Tone.RED, true);
     }
   }
 
@@ -101,14 +101,14 @@ final class BarLayout {
   }
 
   static void paint(BarGrid plot, Canvas canvas) {
-    double left = Canvas.labelWidth(plot.lines().stream().map(BarGrid.Line::label), 42);
+    double left = canvas.labelWidth(plot.lines().stream().map(BarGrid.Line::label), 42);
     double columnWidth = (100 - left) / plot.columns().size();
     long largest =
         plot.lines().stream()
             .flatMap(line -> line.values().stream())
             .mapToLong(value -> value.orElse(0))
             .reduce(1, Math::max);
-    double unit = (columnWidth - Canvas.widthOf(String.valueOf(largest)) - 3) / largest;
+    double unit = (columnWidth - canvas.widthOf(String.valueOf(largest)) - 3) / largest;
     for (int column = 0; column < plot.columns().size(); column++) {
       canvas.text(left + column * columnWidth, 16, plot.columns().get(column), Tone.INK, true);
     }

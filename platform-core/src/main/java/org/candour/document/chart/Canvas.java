@@ -9,11 +9,32 @@ final class Canvas {
 
   static final int LINE_HEIGHT = 17;
 
-  /** The width of an average character, as a percentage of the narrowest chart. */
+  /** The width of an average character, as a percentage of a chart 480 pixels wide. */
   private static final double CHARACTER_WIDTH = 1.5;
 
+  /** The same on a phone, where a chart is about 300 pixels wide. */
+  private static final double NARROW_CHARACTER_WIDTH = 2.2;
+
   private final List<Mark> marks = new ArrayList<>();
+  private final boolean narrow;
   private int height;
+
+  Canvas(boolean narrow) {
+    this.narrow = narrow;
+  }
+
+  boolean isNarrow() {
+    return narrow;
+  }
+
+  /** Centres the caption of an axis, using the whole width on a phone. */
+  void caption(double middle, int y, String text) {
+    centredText(narrow ? 50 : middle, y, text, Tone.GREY, false);
+  }
+
+  private double characterWidth() {
+    return narrow ? NARROW_CHARACTER_WIDTH : CHARACTER_WIDTH;
+  }
 
   void add(Mark mark) {
     marks.add(mark);
@@ -29,7 +50,7 @@ final class Canvas {
 
   /** Labels a row on up to two lines. The table has any text that is cut. */
   void rowLabel(int middle, double width, String label, String detail, boolean bold) {
-    int room = (int) (width / CHARACTER_WIDTH);
+    int room = (int) (width / characterWidth());
     if (!detail.isEmpty()) {
       text(0, middle - 3, shorten(label, room), Tone.INK, true);
       text(0, middle + 14, shorten(detail, room), Tone.GREY, false);
@@ -45,20 +66,23 @@ final class Canvas {
   }
 
   /** Returns the width of a column that fits the labels, up to a maximum. */
-  static double labelWidth(Stream<String> labels, double maximum) {
-    double longest = labels.mapToDouble(Canvas::widthOf).max().orElse(0);
-    return longest == 0 ? 0 : Math.min(maximum, longest + 3);
+  double labelWidth(Stream<String> labels, double maximum) {
+    double longest = labels.mapToDouble(this::widthOf).max().orElse(0);
+    return longest == 0 ? 0 : Math.min(narrow ? 38 : maximum, longest + 3);
   }
 
-  static double widthOf(String text) {
-    return text.length() * CHARACTER_WIDTH;
+  double widthOf(String text) {
+    return text.length() * characterWidth();
   }
 
-  /** Returns a round interval (1, 2, 5, 10, 20...) that divides a range into at most 12 parts. */
-  static int tickInterval(double range) {
+  /**
+   * Returns a round interval (1, 2, 5, 10, 20...) that divides a range into at most 12 parts, or 6
+   * on a phone.
+   */
+  int tickInterval(double range) {
     for (int power = 1; ; power *= 10) {
       for (int digit : new int[] {1, 2, 5}) {
-        if (range <= 12.0 * digit * power) {
+        if (range <= (narrow ? 6.0 : 12.0) * digit * power) {
           return digit * power;
         }
       }

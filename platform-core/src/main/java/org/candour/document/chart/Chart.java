@@ -39,7 +39,17 @@ public record Chart(
 
   /** Returns an {@code svg} element without styles or scripts, in which all text is escaped. */
   public Optional<String> toSvg() {
-    return plot.map(shown -> ChartSvgWriter.write(layOut(shown), description()));
+    return plot.map(shown -> ChartSvgWriter.write(layOut(shown, false), description()));
+  }
+
+  /** Returns a wide and a narrow drawing, of which the stylesheet shows the one that fits. */
+  public Optional<String> toHtml() {
+    return plot.map(
+        shown ->
+            "<div class=\"cd-drawings\">"
+                + ChartSvgWriter.write(layOut(shown, false), description())
+                + ChartSvgWriter.write(layOut(shown, true), description())
+                + "</div>");
   }
 
   /** Returns the headline, picture, note and table for a PDF or Word paper. */
@@ -61,15 +71,15 @@ public record Chart(
     return plot.map(
         shown ->
             new Passage.Picture(
-                ChartPictureWriter.write(layOut(shown), shown.legend(), description())));
+                ChartPictureWriter.write(layOut(shown, false), shown.legend(), description())));
   }
 
   private String description() {
     return topic + ". " + headline + ". The table that follows has the numbers.";
   }
 
-  private static Canvas layOut(Plot plot) {
-    Canvas canvas = new Canvas();
+  private static Canvas layOut(Plot plot, boolean narrow) {
+    Canvas canvas = new Canvas(narrow);
     if (plot instanceof StackedBars bars) {
       BarLayout.paint(bars, canvas);
     } else if (plot instanceof BarGrid grid) {

@@ -25,7 +25,7 @@ final class DotLayout {
   private DotLayout(DotPlot plot, Canvas canvas) {
     this.canvas = canvas;
     left =
-        Canvas.labelWidth(
+        canvas.labelWidth(
             plot.lanes().stream().flatMap(lane -> Stream.of(lane.label(), lane.detail())), 28);
     IntSummaryStatistics values =
         plot.lanes().stream()
@@ -37,8 +37,8 @@ final class DotLayout {
     first =
         values.getCount() == 0 ? 0 : Math.max(Math.min(0, values.getMin()), values.getMin() - 1);
     last = values.getCount() == 0 ? 10 : Math.max(values.getMax() + 2, first + 8);
-    valuesPerColumn = (last - first) / MAX_COLUMNS + 1;
-    radius = plot.lanes().size() == 1 && last - first < 18 ? 11 : 6;
+    valuesPerColumn = (last - first) / (canvas.isNarrow() ? MAX_COLUMNS / 2 : MAX_COLUMNS) + 1;
+    radius = !canvas.isNarrow() && plot.lanes().size() == 1 && last - first < 18 ? 11 : 6;
   }
 
   static void paint(DotPlot plot, Canvas canvas) {
@@ -47,13 +47,13 @@ final class DotLayout {
     for (DotPlot.Lane lane : plot.lanes()) {
       y = layout.paint(lane, y) + 6;
     }
-    int interval = Canvas.tickInterval(layout.last - layout.first);
+    int interval = canvas.tickInterval(layout.last - layout.first);
     for (int tick = layout.first; tick <= layout.last; tick++) {
       if (tick % interval == 0) {
         canvas.centredText(layout.x(tick), y + 12, String.valueOf(tick), Tone.GREY, false);
       }
     }
-    canvas.centredText((layout.left + 100) / 2, y + 32, plot.axis(), Tone.GREY, false);
+    canvas.caption((layout.left + 100) / 2, y + 32, plot.axis());
     canvas.setHeight(y + 38);
   }
 
@@ -80,7 +80,7 @@ final class DotLayout {
       double limit = x(lane.limit().getAsInt() + 0.5);
       canvas.add(new Mark.Box(limit, top, 100 - limit, base - top, Tone.CREAM, false));
       canvas.add(new Mark.Stroke(limit, top, limit, base, true));
-      double width = Canvas.widthOf(lane.limitLabel());
+      double width = canvas.widthOf(lane.limitLabel());
       labelX = limit + width + 1 < 100 ? limit + 1 : Math.max(left, limit - width - 1);
     }
     canvas.text(labelX, top + 16, lane.limitLabel(), Tone.INK, true);

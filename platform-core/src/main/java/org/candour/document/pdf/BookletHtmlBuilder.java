@@ -52,6 +52,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       .sheet p { font-size: 9pt; margin: 0 }
       .sheet h2 { font-size: 11pt; margin: 0 }
       .picture { margin-bottom: 4mm; page-break-inside: avoid }
+      .caption { page-break-after: avoid }
       .from { color: #444 }
       table { width: 100%; border-collapse: collapse; -fs-table-paginate: paginate }
       th, td { text-align: left; vertical-align: top; padding: 1.2mm 2mm 1.2mm 0;

@@ -92,6 +92,10 @@ final class TextFlow {
         if (index == to - 1 || !continuesTable(index + 1)) {
           out.append("</tbody></table>");
         }
+      } else if (block.passage() instanceof Passage.Words words
+          && index + 1 < to
+          && blocks.get(index + 1).passage() instanceof Passage.Picture) {
+        element(out, "p", " class=\"caption\" id=\"" + id(index) + "\"", words.text());
       } else {
         prose(out, block, " id=\"" + id(index) + "\"");
       }

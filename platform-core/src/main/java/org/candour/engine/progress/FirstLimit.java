@@ -39,6 +39,17 @@ public record FirstLimit(
     return met.map(when -> !when.day().isAfter(due));
   }
 
+  /** Returns whether its due date had passed by a day without its being met. */
+  public boolean isOverdue(LocalDate day) {
+    return met.isEmpty() && day.isAfter(due);
+  }
+
+  /** Returns the number of units taken to meet it or, until it is met, taken by a day. */
+  public int usedBy(LocalDate day, WorkingCalendar calendar) {
+    return met.map(Met::used)
+        .orElseGet(() -> new ClockScale(start, due, unit, length, calendar).position(day));
+  }
+
   /** Returns the limit as it was at the end of a day. */
   public FirstLimit asAt(LocalDate day) {
     return new FirstLimit(start, due, unit, length, met.filter(when -> !when.day().isAfter(day)));
@@ -46,8 +57,13 @@ public record FirstLimit(
 
   /** Measures a review. Empty if no binding limit has started. */
   public static Optional<FirstLimit> of(ReviewStatus review) {
+    boolean onClock = firstClock(review.type()).isPresent();
+    // Without a clock, a later decision that has no limit does not hold up an earlier one.
     List<StepStatus> steps =
-        steps(review.type()).stream().flatMap(step -> review.step(step.id()).stream()).toList();
+        steps(review.type()).stream()
+            .flatMap(step -> review.step(step.id()).stream())
+            .filter(step -> onClock || binding(step).anyMatch(due -> due.day().isPresent()))
+            .toList();
     Optional<LocalDate> met =
         steps.stream().allMatch(StepStatus::isDone)
             ? steps.stream()
@@ -56,20 +72,41 @@ public record FirstLimit(
                 .max(Comparator.naturalOrder())
             : Optional.empty();
     return steps.stream()
-        .flatMap(step -> step.due().stream())
-        .filter(due -> !due.target() && due.state() != StepDeadline.State.NO_LONGER_ASKED)
+        .flatMap(FirstLimit::binding)
         .flatMap(
             due ->
                 due
                     .calculation()
                     .flatMap(from -> due.day().map(day -> of(from, day, met)))
                     .stream())
-        .max(Comparator.comparingLong(FirstLimit::span));
+        .max(Comparator.comparingLong(FirstLimit::span))
+        .map(limit -> limit.span() == 0 ? limit.countedFrom(review.opened().day()) : limit);
+  }
+
+  private static Stream<StepDeadline> binding(StepStatus step) {
+    return step.due().stream()
+        .filter(due -> !due.target() && due.state() != StepDeadline.State.NO_LONGER_ASKED);
+  }
+
+  /** A limit that is a date, such as the next meeting, allows the days from the referral to it. */
+  private FirstLimit countedFrom(LocalDate received) {
+    if (!received.isBefore(due)) {
+      return this;
+    }
+    return new FirstLimit(
+        received,
+        due,
+        StatutoryClock.Unit.DAY,
+        (int) ChronoUnit.DAYS.between(received, due),
+        met.map(
+            when ->
+                new Met(
+                    when.day(), (int) Math.max(0, ChronoUnit.DAYS.between(received, when.day())))));
   }
 
   /**
    * Measures a review of which only the dates are known. Empty if its type has no binding limit
-   * that counts from the start of every case.
+   * that counts from the start of every case. The dates of past meetings are not known.
    */
   public static Optional<FirstLimit> of(
       ReviewType type, LocalDate received, Optional<LocalDate> met, WorkingCalendar calendar) {
@@ -78,6 +115,9 @@ public record FirstLimit(
         .filter(limit -> !limit.target() && limit.onlyWhen().isEmpty())
         .flatMap(limit -> periods(limit.shape()))
         .filter(within -> within.anchor().parts().anyMatch(FirstLimit::isStartOfCase))
+        .filter(
+            within ->
+                within.anchor().parts().noneMatch(DeadlineAnchor.NextMeeting.class::isInstance))
         .map(within -> within.limit().from(new OnDate(received), calendar))
         .map(calculation -> of(calculation, calculation.day(), met))
         .max(Comparator.comparingLong(FirstLimit::span));
@@ -107,11 +147,14 @@ public record FirstLimit(
 
   /** Returns the steps of the first clock or, if the framework names none, the decisions. */
   private static List<Step> steps(ReviewType type) {
-    Optional<String> clock =
-        type.steps().stream().flatMap(step -> step.labels().clock().stream()).findFirst();
+    Optional<String> clock = firstClock(type);
     return clock.isPresent()
         ? type.steps().stream().filter(step -> step.labels().clock().equals(clock)).toList()
         : List.copyOf(ReviewOutcome.mainDecisions(type));
+  }
+
+  private static Optional<String> firstClock(ReviewType type) {
+    return type.steps().stream().flatMap(step -> step.labels().clock().stream()).findFirst();
   }
 
   private long span() {

@@ -48,6 +48,10 @@ public record ActionSummary(
     public String label() {
       return label;
     }
+
+    public boolean isOpen() {
+      return this == NOT_STARTED || this == IN_PROGRESS;
+    }
   }
 
   /** The result of a check of an action's impact. */
@@ -62,12 +66,11 @@ public record ActionSummary(
   }
 
   public boolean isOpen() {
-    return status == Status.NOT_STARTED || status == Status.IN_PROGRESS;
+    return status.isOpen();
   }
 
-  /** An imported action is never overdue, because no one reports its progress here. */
   public boolean isOverdue(LocalDate day) {
-    return !imported && isOpen() && due.filter(day::isAfter).isPresent();
+    return isOpen() && due.filter(day::isAfter).isPresent();
   }
 
   /** Returns whether it was done by its due date; empty unless both dates are known. */

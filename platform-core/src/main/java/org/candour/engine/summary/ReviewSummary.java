@@ -87,6 +87,38 @@ public record ReviewSummary(
     return decision.flatMap(Decision::day);
   }
 
+  /**
+   * Returns the day on which the work under its first limit was completed or, if it is still open
+   * after that limit, the day on which it missed it.
+   */
+  public Optional<LocalDate> limitMeasuredOn(LocalDate today) {
+    return limit.flatMap(
+        first ->
+            isRunning() && first.isOverdue(today)
+                ? Optional.of(first.due())
+                : first.met().map(FirstLimit.Met::day));
+  }
+
+  public ReviewSummary withReference(String other) {
+    return new ReviewSummary(
+        subject,
+        other,
+        review,
+        kind,
+        type,
+        typeName,
+        concept,
+        received,
+        decision,
+        limit,
+        signedOff,
+        published,
+        ended,
+        position,
+        recommendations,
+        actions);
+  }
+
   /** Returns the path of its page, below the partnership's. */
   public String path() {
     return imported() ? "history/" + subject : "cases/" + reference;

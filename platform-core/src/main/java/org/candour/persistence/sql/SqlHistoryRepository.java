@@ -103,23 +103,36 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
 
   @Override
   public List<PastReview> all(PartnershipId partnership) {
-    return select(partnership, Optional.empty(), true);
+    return select(partnership, "", List.of(), true);
   }
 
   @Override
   public List<PastReview> withoutText(PartnershipId partnership) {
-    return select(partnership, Optional.empty(), false);
+    return select(partnership, "", List.of(), false);
   }
 
   @Override
   public Optional<PastReview> find(PartnershipId partnership, String id) {
     return AsciiKeys.allValid(id)
-        ? select(partnership, Optional.of(id), true).stream().findFirst()
+        ? select(partnership, " and id = ?", List.of(id), true).stream().findFirst()
         : Optional.empty();
   }
 
-  private List<PastReview> select(PartnershipId partnership, Optional<String> id, boolean text) {
-    List<String> values = Stream.concat(Stream.of(partnership.value()), id.stream()).toList();
+  @Override
+  public List<PastReview> receivedBetween(
+      PartnershipId partnership, LocalDate first, LocalDate last) {
+    return select(partnership, " and received_on between ? and ?", List.of(first, last), false);
+  }
+
+  /** Selects the reviews that meet a condition on {@code past_review}, with their items. */
+  private List<PastReview> select(
+      PartnershipId partnership, String condition, List<Object> arguments, boolean text) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    values.addAll(arguments);
+    List<Object> itemValues = new ArrayList<>(List.of(partnership.value()));
+    if (!condition.isEmpty()) {
+      itemValues.addAll(values);
+    }
     Map<String, List<PastItem>> items =
         sql
             .query(
@@ -127,10 +140,14 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
                     + ITEM
                     + (text ? ITEM_TEXT : "")
                     + " from past_item where partnership = ?"
-                    + (id.isPresent() ? " and review_id = ?" : "")
+                    + (condition.isEmpty()
+                        ? ""
+                        : " and review_id in (select id from past_review where partnership = ?"
+                            + condition
+                            + ")")
                     + " order by position",
                 row -> Map.entry(row.getString("review_id"), item(row, text)),
-                values)
+                itemValues)
             .stream()
             .collect(
                 Collectors.groupingBy(
@@ -141,7 +158,7 @@ public record SqlHistoryRepository(Sql sql) implements HistoryRepository {
             + REVIEW
             + (text ? REVIEW_TEXT : "")
             + " from past_review where partnership = ?"
-            + (id.isPresent() ? " and id = ?" : "")
+            + condition
             + " order by received_on desc, reference",
         row -> review(row, text, items.getOrDefault(row.getString("id"), List.of())),
         values);

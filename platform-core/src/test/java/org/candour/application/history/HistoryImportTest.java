@@ -361,7 +361,10 @@ class HistoryImportTest {
     ReviewSummaries now = summaries("manager");
     ReviewSummary review = now.reviews().get(0);
     assertThat(review.imported()).isTrue();
-    assertThat(review.actions()).noneMatch(action -> action.isOverdue(now.day()));
+    assertThat(review.actions().stream().map(action -> action.isOverdue(now.day())))
+        .containsExactly(true, false);
+    assertThat(history().withOpenActions(panel.who("manager")).orElseThrow()).hasSize(1);
+    assertThat(history().withOpenActions(panel.who("nurse"))).isEmpty();
     assertThat(review.actions().get(1).onTime()).contains(false);
     assertThat(review.actions().get(1).effect()).isPresent();
     assertThat(now.asAt(LocalDate.of(2025, 3, 31)).reviews().get(0).actions().get(1).effect())
@@ -370,7 +373,8 @@ class HistoryImportTest {
         .hasSize(2)
         .allMatch(ActionSummary::isOpen);
     assertThat(rowsIn("outbox") + rowsIn("due") + rowsIn("case_action")).isZero();
-    assertThat(summaries("nurse").access(review)).isEqualTo(ReviewSummaries.Access.COUNTED);
+    assertThat(summaries("nurse").mayOpen(review)).isFalse();
+    assertThat(summaries("nurse").forDisplay(review).reference()).isEqualTo("Past review");
     assertThat(history().view(panel.who("nurse"), review.subject())).isEmpty();
     assertThat(history().list(panel.who("nurse"), false, 1)).isEmpty();
     assertThat(history().importer(panel.who("nurse"), REVIEWS)).isEmpty();

@@ -3,6 +3,7 @@ package org.candour.application.outcomes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -173,5 +174,41 @@ class FiguresCalculatorTest {
                 figures(reviews(10, 2026, "none", 10), STANDARD, false, row -> true)))
         .anyMatch(headline -> headline.endsWith("44% of decisions, against 0% elsewhere"))
         .anyMatch(headline -> headline.endsWith("missed its own limit in 7 of 16 decisions"));
+  }
+
+  @Test
+  void a_board_paper_headlines_the_same_partnership_as_the_screen_or_none() {
+    List<ReviewSummary> slow =
+        Stream.of(reviews(15, 2026, "none", 10), reviews(7, 2026, "review", 20))
+            .flatMap(List::stream)
+            .toList();
+    List<ReviewSummary> mixed =
+        Stream.of(
+                reviews(2, 2026, "none", 10),
+                reviews(18, 2026, "review", 10),
+                reviews(10, 2026, "other", 10))
+            .flatMap(List::stream)
+            .toList();
+
+    assertThat(paperHeadlines(slow, mixed, reviews(3, 2026, "review", 10)).subList(0, 2))
+        .satisfiesExactly(
+            outcomes -> assertThat(outcomes).endsWith("chose none in 68% of decisions"),
+            late -> assertThat(late).endsWith("missed its own limit in 7 of 22 decisions"));
+    assertThat(paperHeadlines(slow, reviews(3, 2026, "review", 20)).get(1))
+        .isEqualTo("Some numbers of late decisions are withheld");
+  }
+
+  @SafeVarargs
+  private static List<String> paperHeadlines(List<ReviewSummary>... partnerships) {
+    List<PartnershipFigures> screen = new ArrayList<>();
+    List<PartnershipFigures> paper = new ArrayList<>();
+    for (List<ReviewSummary> rows : partnerships) {
+      screen.add(figures(rows, STANDARD, false, row -> true));
+      paper.add(figures(rows, STANDARD, true, row -> true));
+    }
+    return new Comparison("kind", List.of(), STANDARD, TODAY, paper)
+        .charts(new Comparison("kind", List.of(), STANDARD, TODAY, screen)).stream()
+            .map(Chart::headline)
+            .toList();
   }
 }

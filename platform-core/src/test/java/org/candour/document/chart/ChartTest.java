@@ -68,4 +68,25 @@ class ChartTest {
         .hasExactlyElementsOfTypes(Passage.Words.class, Passage.Picture.class, Passage.Table.class);
     assertThat(chart.toSvg().orElseThrow()).containsOnlyOnce("<rect").contains(">*<");
   }
+
+  @Test
+  void a_page_also_has_a_drawing_whose_labels_fit_a_phone() {
+    String html =
+        chart(
+                new StackedBars(
+                    List.of(new LegendEntry("Overdue", Tone.RED)),
+                    List.of(
+                        new StackedBars.Bar(
+                            "Thames Valley Police",
+                            "",
+                            List.of(new StackedBars.Part(0, 16, "16")))),
+                    StackedBars.Scale.COUNTS,
+                    ""))
+            .toHtml()
+            .orElseThrow();
+
+    assertThat(html.substring(0, html.lastIndexOf("<svg"))).contains(">Thames Valley Police<");
+    assertThat(html.substring(html.lastIndexOf("<svg")))
+        .contains(">Thames Valley<", ">Police<", ">16<");
+  }
 }

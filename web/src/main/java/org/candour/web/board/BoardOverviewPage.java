@@ -1,5 +1,6 @@
 package org.candour.web.board;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.candour.application.board.BoardOverview;
 import org.candour.domain.time.LondonTime;
@@ -29,6 +30,13 @@ public record BoardOverviewPage(
   public static BoardOverviewPage of(BoardOverview overview) {
     String base = Urls.of("p", overview.caller().who().partnership().value());
     String query = "?year=" + overview.year().id();
+    List<Link> actionLinks = new ArrayList<>();
+    if (overview.openActions()) {
+      actionLinks.add(Link.to("See the actions", base + "/actions"));
+    }
+    if (overview.openImportedActions()) {
+      actionLinks.add(Link.to("See the open imported actions", base + "/history?actions=open"));
+    }
     return new BoardOverviewPage(
         base,
         query,
@@ -48,7 +56,7 @@ public record BoardOverviewPage(
             .toList(),
         List.of(
             ChartCard.of(overview.liveReviews()),
-            ChartCard.of(overview.actions(), Link.to("See the actions", base + "/actions")),
+            ChartCard.of(overview.actions(), actionLinks.toArray(Link[]::new)),
             ChartCard.of(overview.themes()),
             ChartCard.of(
                 overview.timeliness(),

@@ -11,7 +11,7 @@ import org.candour.web.common.Urls;
 public record ReviewLogPage(
     String year, String download, List<String> columns, List<Line> lines, String coverage) {
 
-  /** One review. */
+  /** One review. Its link has no address if the reader cannot open it. */
   public record Line(Link review, List<String> cells) {}
 
   public static ReviewLogPage of(ReviewLog log) {
@@ -24,7 +24,9 @@ public record ReviewLogPage(
             .map(
                 entry ->
                     new Line(
-                        Link.to(entry.review().reference(), base + "/" + entry.review().path()),
+                        Link.to(
+                            entry.review().reference(),
+                            entry.openable() ? base + "/" + entry.review().path() : ""),
                         entry.cells().stream()
                             .skip(1)
                             .map(

@@ -19,7 +19,7 @@ public record ChartCard(Chart chart, SafeHtml svg, List<Key> legend, List<Link> 
   public static ChartCard of(Chart chart, Link... links) {
     return new ChartCard(
         chart,
-        new SafeHtml(chart.toSvg().orElse("")),
+        new SafeHtml(chart.toHtml().orElse("")),
         chart.plot().map(Plot::legend).orElse(List.of()).stream()
             .map(entry -> new Key(new SafeHtml(entry.toSvg()), entry.label()))
             .toList(),

@@ -26,6 +26,7 @@ import org.candour.application.store.history.PastItem;
 import org.candour.application.store.history.PastReview;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
@@ -52,10 +53,20 @@ public class HistoryController {
   @GET
   public Response list(
       @QueryParam("disposal") @DefaultValue("") String disposal,
+      @QueryParam("actions") @DefaultValue("") String actions,
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
     Caller caller = callers.requireCaller(partnership, security);
+    if (actions.equals("open")) {
+      return pages.show(
+          "history/actions.vm",
+          HistoryListPage.subpage(caller, "Open imported actions"),
+          OpenActionsPage.of(
+              caller,
+              casework.history().withOpenActions(caller.who()).orElseThrow(NotFoundException::new),
+              LondonTime.dayOf(casework.now())));
+    }
     boolean onlyDue = disposal.equals("due");
     return pages.show(
         "history/list.vm",

@@ -122,7 +122,7 @@ public record PeriodReportPage(
                     new Table(
                         table,
                         table.kind() != ReportTable.Kind.LIST,
-                        table.chart().flatMap(Chart::toSvg).map(SafeHtml::new).stream().toList(),
+                        table.chart().flatMap(Chart::toHtml).map(SafeHtml::new).stream().toList(),
                         table.kind() == ReportTable.Kind.LIST
                                 && report.frozenOn().isEmpty()
                                 && table.lines().stream().allMatch(line -> line.sources().isEmpty())

@@ -88,7 +88,9 @@ public class DecisionsController {
     return new Row(
         Link.to(
             review.reference() + (review.imported() ? " (imported)" : ""),
-            WorkspaceUrls.base(caller) + "/" + review.path()),
+            review.imported() && !caller.readsHistory()
+                ? ""
+                : WorkspaceUrls.base(caller) + "/" + review.path()),
         LondonTime.format(review.received()),
         review.decision().map(ReviewSummary.Decision::label).orElse("Awaiting a decision"),
         review

@@ -1,5 +1,6 @@
 package org.candour.application.store.history;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.tenancy.PartnershipId;
@@ -14,6 +15,9 @@ public interface HistoryRepository {
 
   /** The same without titles, wording, notes or sources, for counting. */
   List<PastReview> withoutText(PartnershipId partnership);
+
+  /** Returns those received between two days, inclusive, without text. */
+  List<PastReview> receivedBetween(PartnershipId partnership, LocalDate first, LocalDate last);
 
   Optional<PastReview> find(PartnershipId partnership, String id);
 

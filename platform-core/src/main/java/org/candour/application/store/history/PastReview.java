@@ -93,6 +93,12 @@ public record PastReview(
         .toList();
   }
 
+  public List<PastItem> openActions() {
+    return items(PastItem.Kind.ACTION).stream()
+        .filter(action -> action.progress().status().isOpen())
+        .toList();
+  }
+
   /** Returns a copy without an item. The actions of a recommendation then answer none. */
   public PastReview without(String item) {
     return withItems(

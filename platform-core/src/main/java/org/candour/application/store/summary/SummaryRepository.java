@@ -1,5 +1,6 @@
 package org.candour.application.store.summary;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,9 @@ public interface SummaryRepository {
 
   /** Returns the valid summaries by case id, without checking access. */
   Map<String, CaseSummary> current(PartnershipId partnership);
+
+  /** The same, leaving out cases that last changed well before a day. */
+  Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day);
 
   /** Returns up to {@code most} cases after this id that have no valid summary, in id order. */
   List<CaseRow> outdated(PartnershipId partnership, String afterId, int most);
