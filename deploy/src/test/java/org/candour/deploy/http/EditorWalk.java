@@ -24,6 +24,9 @@ final class EditorWalk {
 
   private static final int SAVES_WITH_ERRORS = 4;
 
+  /** The checks page runs every example, so it is opened after only some saves. */
+  private static final int CHECKS_ONE_IN = 8;
+
   private final RawHttpUser user;
   private final WalkedDraft draft;
   private final String editor;
@@ -173,9 +176,10 @@ final class EditorWalk {
   }
 
   private void checkSaved(String request) {
-    RawHttpResponse checks = user.get(editor + "/checks");
-    show(editor + "/checks", checks, "the checks page after " + request);
-    if (checks.status() != 200) {
+    String url = editor + (random.nextInt(CHECKS_ONE_IN) == 0 ? "/checks" : "/chapters");
+    RawHttpResponse page = user.get(url);
+    show(url, page, "GET " + url + " after " + request);
+    if (page.status() != 200 && page.status() != 303) {
       failures.add("The draft neither loads nor lists its problems after " + request);
     }
     if (!draft.undoRestores()) {

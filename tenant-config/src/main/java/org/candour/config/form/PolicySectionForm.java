@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlEdits;
 import org.candour.config.form.FormField.Branch;
@@ -186,6 +188,8 @@ public record PolicySectionForm(
         referral.put("facts", subject);
       }
       now.putIfAbsent("referral", referral);
+    } else if (part.equals("option")) {
+      OptionRestriction.inherit(text.keys(at).values(), now);
     }
   }
 
@@ -342,7 +346,21 @@ public record PolicySectionForm(
     String above = EditablePolicy.parentPath(path);
     return above.isEmpty() || text.layout().has(above)
         ? new YamlEdit.Add(above, Optional.of(EditablePolicy.lastSegment(path)), value)
-        : addWithParents(above, Map.of(EditablePolicy.lastSegment(path), value));
+        : addWithParents(above, newParent(above, EditablePolicy.lastSegment(path), value));
+  }
+
+  /** A parent that must have a rule shares the rule of the nearest section above it. */
+  private Map<String, Object> newParent(String path, String key, Object value) {
+    Map<String, Object> parent = new LinkedHashMap<>();
+    if (SchemaNavigator.published().requires(path, "rule")) {
+      Stream.iterate(path, above -> !above.isEmpty(), EditablePolicy::parentPath)
+          .map(above -> text.keys(above).get("rule"))
+          .filter(Objects::nonNull)
+          .findFirst()
+          .ifPresent(id -> parent.put("rule", id));
+    }
+    parent.put(key, value);
+    return parent;
   }
 
   private static boolean named(Map<?, ?> schema) {

@@ -42,6 +42,13 @@ final class SchemaNavigator {
     return found;
   }
 
+  /** Returns whether the section at a path must have a key. */
+  boolean requires(String path, String key) {
+    return at(path).stream()
+        .flatMap(schema -> all(schema).stream())
+        .anyMatch(schema -> texts(schema, "required").contains(key));
+  }
+
   /** Splits a path into segments, such as "reviews", "rapid", "limits", "[0]". */
   static List<String> segments(String path) {
     return path.isEmpty() ? List.of() : List.of(path.replace("[", ".[").split("\\.", -1));

@@ -233,14 +233,9 @@ final class ChangeFinder {
               step ->
                   ", for "
                       + step.owner().said()
-                      + step.limits().stream()
-                          .flatMap(
-                              limit ->
-                                  limit.shape() instanceof TimeLimitShape.Within within
-                                      ? Stream.of(within)
-                                      : Stream.empty())
+                      + deadlines(comparison.framework(), path).stream()
                           .findFirst()
-                          .map(within -> ", due " + within.limit().since(within.anchor().name()))
+                          .map(deadline -> ", due " + deadline)
                           .orElse(""))
           .orElse("");
     }
@@ -283,16 +278,46 @@ final class ChangeFinder {
             : Optional.empty();
     String how =
         amount
+            .or(() -> label.isEmpty() ? addedOrRemovedDeadlines(at) : Optional.empty())
             .or(() -> WORDING.contains(key) ? Optional.empty() : inSentences(at, keys))
             .orElseGet(
                 () ->
-                    (label.isEmpty() ? "Time limits" : label)
-                        + inValues(old.get(key), now.get(key)));
+                    label.isEmpty()
+                        ? "its deadlines have changed"
+                        : label + inValues(old.get(key), now.get(key)));
     add(
         path,
         WORDING.contains(key) ? Risk.WORDING : Risk.SETTING,
         in(at) + how,
         !WORDING.contains(key));
+  }
+
+  /** Describes each of a step's deadlines that is counted from an event. */
+  private static List<String> deadlines(Framework framework, String at) {
+    return PolicyTree.stepAt(framework, at).stream()
+        .flatMap(step -> step.limits().stream())
+        .flatMap(
+            limit ->
+                limit.shape() instanceof TimeLimitShape.Within within
+                    ? Stream.of(within.limit().since(within.anchor().name()))
+                    : Stream.empty())
+        .toList();
+  }
+
+  private Optional<String> addedOrRemovedDeadlines(String at) {
+    List<String> old = deadlines(comparison.oldFramework(), at);
+    List<String> now = deadlines(comparison.framework(), at);
+    if (old.size() == now.size()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+            Stream.concat(
+                    now.stream().filter(due -> !old.contains(due)).map(due -> "now due " + due),
+                    old.stream()
+                        .filter(due -> !now.contains(due))
+                        .map(due -> "no longer due " + due))
+                .collect(Collectors.joining("; ")))
+        .filter(text -> !text.isEmpty());
   }
 
   private Optional<String> inSentences(String at, List<String> keys) {

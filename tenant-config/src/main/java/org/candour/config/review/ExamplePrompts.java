@@ -3,6 +3,7 @@ package org.candour.config.review;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import org.candour.config.edit.YamlLayout;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
+import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.prose.PolicyChanges;
 import org.candour.config.repair.BrokenExampleGroup;
@@ -27,6 +29,7 @@ import org.candour.config.repair.FailingExampleGroup;
 import org.candour.config.repair.ReferenceReplacement;
 import org.candour.config.review.DraftQuestion.Choice;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.LondonTime;
 
@@ -216,19 +219,26 @@ final class ExamplePrompts {
         }
         case "steps" -> {
           return "“"
-              + names.value(key.get(1))
+              + stepName(result, key.get(1))
               + "” was "
               + STATES.getOrDefault(was, was)
               + " before, and is "
               + STATES.getOrDefault(is, is)
               + " now.";
         }
+        case "options" -> {
+          return "In some cases, the choices for “"
+              + stepName(result, key.get(1))
+              + "” are now: "
+              + optionNames(result, key.get(1), entry.getValue())
+              + ".";
+        }
         case "refused" -> {
           return is.equals("[]")
-              ? "“" + result.name() + "”: this was refused before, and is allowed now."
-              : "“"
+              ? "The action in the example “" + result.name() + "” was refused, and is now allowed."
+              : "The action in the example “"
                   + result.name()
-                  + "”: this is now refused"
+                  + "” is now refused"
                   + (was.isEmpty() ? "." : " for a different reason.")
                   + reason(result);
         }
@@ -242,6 +252,42 @@ final class ExamplePrompts {
         : names
             .withDisplayNames(result.differences().get(0))
             .replaceFirst(": expected (.*), but it is (.*)\\.$", ": $1 before, $2 now.");
+  }
+
+  /** Finds a step in the example's own review type, since several may use the same id. */
+  private Optional<Step> step(ExampleResult result, String id) {
+    YamlLayout examples = layout.orElseThrow();
+    String at = result.place().path().replaceFirst("\\.rows\\[.*", "");
+    Set<String> seen = new HashSet<>();
+    while (!examples.has(at + ".review")
+        && examples.value(at + ".from").orElse(List.of()) instanceof String from
+        && seen.add(from)) {
+      at = PolicyTree.child(EditablePolicy.parentPath(at), from);
+    }
+    return examples
+        .value(at + ".review")
+        .flatMap(review -> framework.pathway(review.toString()))
+        .flatMap(review -> review.step(id));
+  }
+
+  private String stepName(ExampleResult result, String id) {
+    return step(result, id).map(Step::name).orElseGet(() -> names.value(id));
+  }
+
+  private String optionNames(ExampleResult result, String step, Object ids) {
+    List<DecisionOption> options =
+        step(result, step).orElse(null) instanceof Step.Decision decision
+            ? decision.options()
+            : List.of();
+    return PolicyTree.items(ids).stream()
+        .map(
+            id ->
+                options.stream()
+                    .filter(option -> option.id().equals(id))
+                    .findFirst()
+                    .map(DecisionOption::label)
+                    .orElseGet(() -> names.value(id.toString())))
+        .collect(Collectors.joining(", "));
   }
 
   private String reason(ExampleResult result) {

@@ -14,11 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
+import org.candour.config.form.OptionRestriction;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.lint.UnreachableSteps;
 import org.candour.config.parser.NationalRuleParser;
 import org.candour.config.prose.PolicyClause;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
@@ -311,10 +313,43 @@ final class NationalRules {
             .ifPresent(how -> add(limit.rule().id().value(), at, at + ".limits", how));
       }
     }
+    if (step instanceof Step.Decision old && now.get() instanceof Step.Decision decision) {
+      compareOptions(at, old, decision);
+    }
     if (national.contains(step.rule().id().value())) {
       compareOrder(review, step, next.get(), now.get())
           .ifPresent(how -> add(step.rule().id().value(), at, at + ".after", how));
     }
+  }
+
+  /** Finds new ways to avoid a review in the cases where a national rule requires one. */
+  private void compareOptions(String at, Step.Decision old, Step.Decision now) {
+    for (DecisionOption none : old.options()) {
+      String rule = none.rule().orElse(old.rule()).id().value();
+      if (!none.concepts().contains(OptionRestriction.NO_REVIEW)
+          || none.onlyWhen().isEmpty()
+          || !national.contains(rule)) {
+        continue;
+      }
+      for (DecisionOption option : now.options()) {
+        boolean known =
+            old.options().stream()
+                .anyMatch(before -> before.id().equals(option.id()) && canAvoidReview(before));
+        if (!known && canAvoidReview(option)) {
+          add(
+              rule,
+              at,
+              at + ".options." + option.id(),
+              "“" + option.label() + "” can be chosen even when a review is required");
+        }
+      }
+    }
+  }
+
+  private static boolean canAvoidReview(DecisionOption option) {
+    return option.onlyWhen().isEmpty()
+        && option.effect().reopens().isEmpty()
+        && !option.concepts().contains(OptionRestriction.STATUTORY_REVIEW);
   }
 
   private static Optional<String> compareOrder(

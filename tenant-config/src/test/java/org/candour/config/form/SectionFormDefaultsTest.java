@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.candour.config.PolicyFixtures;
 import org.candour.config.UploadContext;
 import org.candour.config.builder.Author;
 import org.candour.config.edit.YamlEdit;
@@ -143,5 +144,27 @@ class SectionFormDefaultsTest {
         .extracting(PolicySearch.Result::title)
         .contains("Safeguarding partners");
     assertThat(new PolicySearch(policy, "timescales decision").results()).isNotEmpty();
+  }
+
+  @Test
+  void the_first_reminder_of_a_step_shares_the_rule_of_the_step() {
+    PolicySectionForm form =
+        PolicySectionForm.adding(template, STEP + ".reminders.rungs", "reminder");
+    String text = YamlEdits.apply(template.yaml(), form.edits(filled(form, Map.of())));
+
+    assertThat(EditablePolicy.of(text).orElseThrow().keys(STEP + ".reminders"))
+        .containsEntry("rule", template.keys(STEP).get("rule"));
+  }
+
+  @Test
+  void a_new_option_that_ends_the_review_is_restricted_like_no_review() {
+    EditablePolicy adults =
+        EditablePolicy.of(PolicyFixtures.template("children-and-adults").text()).orElseThrow();
+    String at = "reviews.adult-review.steps.decision.options";
+    PolicySectionForm form = PolicySectionForm.adding(adults, at, "option");
+
+    assertThat(saved(form, Map.of("name", "Other", "closes", "yes")).keys(at + ".other"))
+        .containsEntry("when", adults.keys(at + ".none").get("when"));
+    assertThat(saved(form, Map.of("name", "Joint")).keys(at + ".joint")).doesNotContainKey("when");
   }
 }

@@ -241,4 +241,34 @@ class DraftReviewTest {
         .extracting(ChangeLine::effect)
         .containsExactly("1 live case becomes overdue", "");
   }
+
+  @Test
+  void aFirstDeadlineIsListedAsAddedAndItsRemovalAsRemoved() {
+    String base = PolicyFixtures.template("children-and-adults").text();
+    String step = "reviews.adult-review.steps.decision";
+    String draft = remove(base, step + ".set by case");
+    draft = put(put(draft, step + ".within", "10 working days"), step + ".of", "referral");
+
+    assertThat(lines(compare(base, draft)))
+        .singleElement()
+        .asString()
+        .contains("now due 10 working days after");
+    assertThat(lines(compare(draft, base)))
+        .singleElement()
+        .asString()
+        .contains("no longer due 10 working days after");
+  }
+
+  @Test
+  void aQuestionNamesTheStepOfItsOwnReviewType() {
+    PolicyText base = PolicyFixtures.template("children-and-adults");
+    Map<String, String> joint = Map.of("name", "Joint review", "counts as", "statutory-review");
+
+    assertThat(
+            settle(
+                base, put(base.text(), "reviews.adult-review.steps.decision.options.joint", joint)))
+        .first()
+        .asString()
+        .contains("“Safeguarding adults review decision” are now", "Joint review");
+  }
 }

@@ -119,4 +119,21 @@ class NationalRulesTest {
           .allMatch(id -> rules.containsKey(id) && rules.get(id).national());
     }
   }
+
+  @Test
+  void anOutcomeThatAvoidsARequiredReviewIsADeparture() {
+    String base = PolicyFixtures.template("children-and-adults").text();
+    String options = "reviews.adult-review.steps.decision.options.";
+
+    assertThat(compare(base, put(base, options + "other", Map.of("name", "Other"))).departures())
+        .flatExtracting(Departure::changes)
+        .singleElement()
+        .asString()
+        .endsWith("“Other” can be chosen even when a review is required");
+    assertThat(compare(base, remove(base, options + "none.when")).departures())
+        .extracting(Departure::rule)
+        .containsExactly("NA-A-01");
+    Map<String, String> joint = Map.of("name", "Joint review", "counts as", "statutory-review");
+    assertThat(compare(base, put(base, options + "joint", joint)).departures()).isEmpty();
+  }
 }

@@ -78,7 +78,7 @@ record AppointmentOptions(Framework framework) {
   /** Returns the agency options. The first stands for the agency of the post or seat. */
   List<Pick> agencies(String picked) {
     List<Pick> picks = new ArrayList<>();
-    picks.add(new Pick("", "The agency that the role belongs to", picked.isEmpty()));
+    picks.add(new Pick("", "Select an agency, unless the role has its own", picked.isEmpty()));
     framework
         .agencies()
         .values()

@@ -74,14 +74,19 @@ public class SubmitDraftController {
     DraftView draft = open(caller);
     LocalDate earliest = casework.versions().earliestStart(caller.who());
     FormData previous = ResubmissionDefaults.of(draft, earliest);
+    OpenDraft open = drafts.open(partnership, security);
     return show(
         200,
-        drafts.open(partnership, security),
+        open,
         Map.of(),
         previous.fields().isEmpty() && earliest.equals(LondonTime.dayOf(casework.now()))
             ? ResubmissionDefaults.startingOn(earliest)
             : previous,
-        List.of());
+        open.read().frameworkErrors().isEmpty()
+            ? List.of()
+            : List.of(
+                FieldError.input(
+                    SubmitDraftPage.CHECKS, "Fix the errors in the draft before you send it")));
   }
 
   @POST

@@ -32,10 +32,18 @@ public class ChangeSavedPageFactory {
         draft.url() + "/undo",
         draft.revisionToken(saved),
         editAgainUrl(draft, request, was, is),
-        PolicySectionPageFactory.chapterUrl(draft, request.at()),
+        continueUrl(draft, request),
         draft.url() + "/checks",
         changes,
         is.frameworkErrors().stream().map(FormErrorFormatter.of(is, was)::line).toList());
+  }
+
+  /** Organisations and roles have no chapter, so their lists are where the author carries on. */
+  private static String continueUrl(OpenDraft draft, SectionEditRequest request) {
+    String list = request.at().replaceFirst("\\..*", "");
+    return list.equals("agencies") || list.equals("posts")
+        ? draft.sectionUrl(list, "")
+        : PolicySectionPageFactory.chapterUrl(draft, request.at());
   }
 
   /** Returns the URL of the form that was used or, after an addition, of the new section's form. */
