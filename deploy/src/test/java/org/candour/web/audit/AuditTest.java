@@ -47,6 +47,7 @@ import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.ReviewDocument;
@@ -463,15 +464,20 @@ class AuditTest {
                         audit,
                         new ProgressCommand.DoStep(
                             REVIEW,
-                            "learning-event",
+                            "audit-report",
                             Optional.empty(),
                             Optional.empty(),
                             Map.of(
-                                "event-attendance",
-                                new Value.Text("All of them."),
+                                "main-findings",
+                                new Value.Text("Neglect was seen late."),
                                 "event-conclusions",
                                 new Value.Text("Tilly Zebrowski was missed."))),
-                        NOW)))
+                        new CommandOptions(
+                            EntryBasis.REPORT,
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty()))))
         .contains("“Tilly Zebrowski”");
     assertThat(view(GROUP_MEMBER, audit).caseView().history().toString()).doesNotContain("Tilly");
 
