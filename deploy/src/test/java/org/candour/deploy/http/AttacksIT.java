@@ -59,10 +59,12 @@ class AttacksIT extends AbstractHttpTestCase {
     assertTrue(forms.size() >= 15, forms::toString);
     for (DiscoveredRoutes.Route form : forms) {
       String path = form.with(anything());
+      // A survey uses no cookie: the secret in its link is its token, and this one is wrong.
+      int refused = path.startsWith("/survey/") ? 410 : 403;
       for (String body : List.of("", "a=b", "csrf=", "csrf=" + "0".repeat(48), "csrf=x&csrf=y")) {
-        assertPage(403, sent(team, path, body), form);
+        assertPage(refused, sent(team, path, body), form);
       }
-      assertPage(403, sent(new RawHttpUser(baseUrl()), path, "csrf=" + team.token()), form);
+      assertPage(refused, sent(new RawHttpUser(baseUrl()), path, "csrf=" + team.token()), form);
     }
   }
 
