@@ -73,6 +73,7 @@ enum CrawlParameterKind {
    */
   static boolean introducesValue(String what, String name) {
     return what.startsWith("writeDraft")
+        || (what.endsWith("/policy/draft/build/{spot}") && name.equals("chair")) // a role's id
         || (what.equals("recordOnPeople name-person") && name.equals("person"))
         || (what.equals("POST /p/{partnership}/people/name") && name.equals("who"));
   }

@@ -1,5 +1,6 @@
 package org.candour.deploy.crawl;
 
+import org.candour.proof.ByteString;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ final class CrossTenantCrawl {
   private final boolean thorough;
   private final Set<String> names;
   private final Map<String, Boolean> ours = new ConcurrentHashMap<>();
+  private final Map<String, Boolean> ownReferences = new ConcurrentHashMap<>();
   private final Set<String> foreign = Collections.synchronizedSet(new TreeSet<>());
 
   /**
@@ -145,6 +147,10 @@ final class CrossTenantCrawl {
       CrawlValues mixed = other.values().with("partnership", home.partnership());
       CrawlRequest inOurs = asked.with(mixed, other.values(), Set.of());
       CrawlResponse answer = findings.send(who, inOurs, hidden);
+      if (asked.path().contains("reference")
+          && isOwnReference(mixed.of(asked.what(), "reference"))) {
+        return; // it names the caller's own matter, so only the other's words would be a leak
+      }
       // a user without the permission is refused whichever record they name, even a non-existent
       // one
       boolean notTheirs = answer.status() == 403;
@@ -182,7 +188,7 @@ final class CrossTenantCrawl {
 
   /** A request with the other tenant's value, and one with a value that no tenant has. */
   private record Pair(
-      CrawlRequest foreignRequest, String word, CrawlRequest controlRequest, String madeUp) {}
+      String name, CrawlRequest foreignRequest, String word, CrawlRequest controlRequest, String madeUp) {}
 
   /**
    * Checks that both requests get the same response. Access is logged once a minute, so a minute
@@ -201,9 +207,15 @@ final class CrossTenantCrawl {
   private String diff(CrawlUser who, Pair pair) {
     CrawlResponse told = findings.send(who, pair.foreignRequest(), hidden);
     CrawlResponse known = findings.send(who, pair.controlRequest(), hidden);
-    CrawlResponse blank = told.substituting("«»", pair.word());
-    CrawlResponse expected = known.substituting("«»", pair.madeUp());
+    CrawlResponse blank = withoutEcho(told, pair.name(), pair.word());
+    CrawlResponse expected = withoutEcho(known, pair.name(), pair.madeUp());
     return blank.normalised().equals(expected.normalised()) ? "" : blank.diff(expected);
+  }
+
+  /** A page may repeat a value that it was sent, also as the hash that detects a stale form. */
+  private static CrawlResponse withoutEcho(CrawlResponse response, String name, String value) {
+    String hash = ByteString.utf8(name + '\0' + value + '\0').sha256().hex().substring(0, 10);
+    return response.substituting("«»", value).substituting("«#»", hash);
   }
 
   /** Tests an own URL with one of the other tenant's values in the query or body. */
@@ -216,7 +228,7 @@ final class CrossTenantCrawl {
           foreign.add(word);
           String madeUp = CrawlParameterKind.of(name).madeUp(word);
           expectSameResponse(
-              who, new Pair(put(asked, name, word), word, put(asked, name, madeUp), madeUp));
+              who, new Pair(name, put(asked, name, word), word, put(asked, name, madeUp), madeUp));
         }
       }
     }
@@ -243,7 +255,23 @@ final class CrossTenantCrawl {
     if (name.equals("text")) {
       return asked.query().contains(name) ? searchTerms(other) : List.of();
     }
-    return isForeign(name, other) ? List.of(other.values().of(asked.what(), name)) : List.of();
+    if (!isForeign(name, other)) {
+      return List.of();
+    }
+    String word = other.values().of(asked.what(), name);
+    boolean own = name.equals("reference") && isOwnReference(word);
+    return word.isEmpty() || own ? List.of() : List.of(word);
+  }
+
+  /** A matter's reference starts with its register's prefix, which two policies may share. */
+  private boolean isOwnReference(String reference) {
+    return ownReferences.computeIfAbsent(
+        reference,
+        unknown -> {
+          String url = "/api/partnerships/" + home.partnership() + "/cases/" + reference;
+          CrawlRequest read = new CrawlRequest("own matter", "GET", url, "", "", Map.of());
+          return findings.send(home.unit(), read, hidden).isSuccessful();
+        });
   }
 
   /** Returns search terms: the other tenant's case reference, a marker word and a person's name. */

@@ -698,7 +698,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         post(
             unit,
             base + "/matters/" + register,
-            "{'answers': {'title': 'The year', 'period-date': '"
+            "{'answers': {'title': 'The year of " + all.get("reference") + "', 'period-date': '"
                 + period
                 + "-01', 'report-due': '"
                 + LocalDate.now(LondonTime.LONDON).plusMonths(1)
@@ -745,6 +745,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   /** Opens an audit that is not sent and one that has a form, of each kind that the policy has. */
   private static void audits(CrawlUser unit, String base, String agency, Map<String, String> all) {
+    // Two partnerships may give a matter the same reference, so its title shows whose it is.
+    String title = "Audit after " + all.get("reference");
     all.put("subject", "self");
     all.put("/audit/subjects:subject", "new");
     for (String name : List.of("grade", "question", "about")) {
@@ -757,9 +759,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     if (get(unit, base + "/matters").findValuesAsText("type").contains("multi-agency-audit")
         && !base.endsWith("mk-together")) {
       String draft =
-          anAudit(
-              unit,
-              base,
+          anAudit(unit, base, title,
               "multi-agency-audit",
               (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
                   + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
@@ -767,9 +767,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
           .forEach(where -> all.put(where + ":reference", draft));
       all.put("/audit/questions:reference", draft);
       String sent =
-          anAudit(
-              unit,
-              base,
+          anAudit(unit, base, title,
               "multi-agency-audit",
               (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
                   + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
@@ -780,16 +778,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       answerAudit(unit, base + "/cases/" + sent, "returns", agency, "subject-1", all);
     } else if (base.endsWith("mk-together")) {
       String draft =
-          anAudit(
-              unit,
-              base,
+          anAudit(unit, base, title,
               "multi-agency-audit",
               "'audit-lead': 'Jo Reed', 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
       List.of("/audit/subjects", "/audit/questions", "recordOnAudit")
           .forEach(where -> all.put(where + ":reference", draft));
       answerAudit(
           unit,
-          base + "/cases/" + anAudit(unit, base, "section-11-audit", "'assessments-due'"),
+          base + "/cases/" + anAudit(unit, base, title, "section-11-audit", "'assessments-due'"),
           "self-assessments",
           agency,
           "self",
@@ -798,11 +794,11 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   /** The answers end with the name of the deadline. */
-  private static String anAudit(CrawlUser unit, String base, String register, String answers) {
+  private static String anAudit(CrawlUser unit, String base, String title, String register, String answers) {
     return post(
             unit,
             base + "/matters/" + register,
-            "{'answers': {'title': 'An audit', "
+            "{'answers': {'title': '" + title + "', "
                 + answers
                 + ": '"
                 + LocalDate.now(LONDON).plusDays(30)
