@@ -11,7 +11,7 @@ final class CanaryAudits {
 
   static CanaryCase ofCaseFiles(DemoUsers users) {
     CanaryCase audit = new CanaryCase(users, "stockport");
-    audit.cast(Role.UNIT, "chloe-benson");
+    audit.cast(Role.UNIT, "fiona-grant");
     audit.castFor(Role.RESPONDENT, "housing");
     audit.castFor(Role.DRAFTER, "probation");
     audit.castAs(

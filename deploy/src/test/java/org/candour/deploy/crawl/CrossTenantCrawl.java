@@ -1,6 +1,5 @@
 package org.candour.deploy.crawl;
 
-import org.candour.proof.ByteString;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import org.candour.proof.ByteString;
 
 /**
  * Calls every endpoint with another partnership's data: under the caller's own partnership's URL,
@@ -188,7 +188,11 @@ final class CrossTenantCrawl {
 
   /** A request with the other tenant's value, and one with a value that no tenant has. */
   private record Pair(
-      String name, CrawlRequest foreignRequest, String word, CrawlRequest controlRequest, String madeUp) {}
+      String name,
+      CrawlRequest foreignRequest,
+      String word,
+      CrawlRequest controlRequest,
+      String madeUp) {}
 
   /**
    * Checks that both requests get the same response. Access is logged once a minute, so a minute

@@ -698,7 +698,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         post(
             unit,
             base + "/matters/" + register,
-            "{'answers': {'title': 'The year of " + all.get("reference") + "', 'period-date': '"
+            "{'answers': {'title': 'The year of "
+                + all.get("reference")
+                + "', 'period-date': '"
                 + period
                 + "-01', 'report-due': '"
                 + LocalDate.now(LondonTime.LONDON).plusMonths(1)
@@ -759,7 +761,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     if (get(unit, base + "/matters").findValuesAsText("type").contains("multi-agency-audit")
         && !base.endsWith("mk-together")) {
       String draft =
-          anAudit(unit, base, title,
+          anAudit(
+              unit,
+              base,
+              title,
               "multi-agency-audit",
               (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
                   + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
@@ -767,7 +772,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
           .forEach(where -> all.put(where + ":reference", draft));
       all.put("/audit/questions:reference", draft);
       String sent =
-          anAudit(unit, base, title,
+          anAudit(
+              unit,
+              base,
+              title,
               "multi-agency-audit",
               (base.endsWith("dudley") ? "'audit-of': 'child'" : "'chosen-for': 'sample'")
                   + ", 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
@@ -778,7 +786,10 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
       answerAudit(unit, base + "/cases/" + sent, "returns", agency, "subject-1", all);
     } else if (base.endsWith("mk-together")) {
       String draft =
-          anAudit(unit, base, title,
+          anAudit(
+              unit,
+              base,
+              title,
               "multi-agency-audit",
               "'audit-lead': 'Jo Reed', 'scope': 'All.', 'timescale': 'A year.', 'deadline'");
       List.of("/audit/subjects", "/audit/questions", "recordOnAudit")
@@ -794,11 +805,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   /** The answers end with the name of the deadline. */
-  private static String anAudit(CrawlUser unit, String base, String title, String register, String answers) {
+  private static String anAudit(
+      CrawlUser unit, String base, String title, String register, String answers) {
     return post(
             unit,
             base + "/matters/" + register,
-            "{'answers': {'title': '" + title + "', "
+            "{'answers': {'title': '"
+                + title
+                + "', "
                 + answers
                 + ": '"
                 + LocalDate.now(LONDON).plusDays(30)
