@@ -185,7 +185,9 @@ final class CanaryCrawl {
     for (Canary canary : List.of(Canary.SUBJECT_NAME, Canary.RETURN_CORRECTION)) {
       if (words.storedCanaries().contains(canary) && words.isRequired(canary, role)) {
         mustFind(role, canary, words.word(canary));
-      } else if (canary == Canary.SUBJECT_NAME && !words.isPermitted(canary, role)) {
+      } else if (canary == Canary.SUBJECT_NAME
+          && words.storedCanaries().contains(canary)
+          && !words.isPermitted(canary, role)) {
         mustNotFindSubject(role);
       }
     }

@@ -3,6 +3,7 @@ package org.candour.deploy.crawl;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,6 +13,7 @@ import org.candour.deploy.launch.DemoSignInClient;
 final class DemoUsers {
   private final DemoSignInClient door;
   private final Map<String, CrawlUser> signedIn = new HashMap<>();
+  private final Set<DemoSignInClient.Person> castAlready = new HashSet<>();
 
   DemoUsers(DemoSignInClient door) {
     this.door = door;
@@ -30,18 +32,22 @@ final class DemoUsers {
   }
 
   /**
-   * An account with no appointment in the partnership. Each partnership starts at a different one,
-   * so that no account reaches a rate limit.
+   * An account with no appointment in the partnership, also from another scenario. Each partnership
+   * starts at a different one, so that no account reaches a rate limit.
    */
   String strangerTo(String partnership, Set<String> taken) {
     List<DemoSignInClient.Person> people = new ArrayList<>(door.people());
     Collections.rotate(people, partnership.hashCode());
-    return people.stream()
-        .map(DemoSignInClient.Person::id)
-        .filter(id -> !taken.contains(id) && !isOfTheService(id))
-        .filter(id -> !people.contains(new DemoSignInClient.Person(partnership, id)))
-        .findFirst()
-        .orElseThrow();
+    String stranger =
+        people.stream()
+            .map(DemoSignInClient.Person::id)
+            .filter(id -> !taken.contains(id) && !isOfTheService(id))
+            .filter(id -> !people.contains(new DemoSignInClient.Person(partnership, id)))
+            .filter(id -> !castAlready.contains(new DemoSignInClient.Person(partnership, id)))
+            .findFirst()
+            .orElseThrow();
+    castAlready.add(new DemoSignInClient.Person(partnership, stranger));
+    return stranger;
   }
 
   private static boolean isOfTheService(String person) {
