@@ -158,8 +158,8 @@ enum Canary {
   // A matter that lists the case
   MATTER_TEXT(OVERSIGHT.and(MATTER_READER)),
   MATTER_FILE(OVERSIGHT.and(MATTER_READER)),
-  // A section of a highlight report
-  PERIOD_REPORT_TEXT(OVERSIGHT.and(MATTER_READER)),
+  // A section of a highlight report. The second group sit on the body that receives it
+  PERIOD_REPORT_TEXT(OVERSIGHT.and(MATTER_READER), only(REFERRER, RESPONDENT, CONFLICTED)),
 
   // Recommendations and actions
   RECOMMENDATION(REVIEWERS),
