@@ -59,8 +59,17 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   public String after() {
     List<After> either = step.guard().either();
     List<String> parts = new ArrayList<>();
-    PathwayGraph.links(step).stream()
+    List<After> links = PathwayGraph.links(step);
+    links.stream()
         .filter(link -> !either.contains(link))
+        // Waiting for an outcome of a step implies waiting for the step.
+        .filter(
+            link ->
+                !link.outcomes().isEmpty()
+                    || links.stream()
+                        .noneMatch(
+                            other ->
+                                other.step().equals(link.step()) && !other.outcomes().isEmpty()))
         .map(this::link)
         .forEach(parts::add);
     if (!either.isEmpty()) {
@@ -164,7 +173,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   private String within(TimeLimitShape.Within within) {
     Limit limit = within.limit().skippingClosures();
     String event = event(within.anchor());
-    if (limit.equals(new Days(0))) {
+    if (limit.equals(new Days(0)) || (limit instanceof WorkingDays none && none.count() == 0)) {
       boolean named =
           within.anchor() instanceof DeadlineAnchor.NextMeeting
               || within.anchor() instanceof DeadlineAnchor.AnsweredDate;

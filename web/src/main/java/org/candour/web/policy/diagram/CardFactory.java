@@ -93,8 +93,12 @@ record CardFactory(
         baseReview()
             .flatMap(
                 type -> type.step(step.id()).map(before -> new StepSummary(base, type, before)));
+    boolean showsOrder =
+        statesOrder
+            || (changed.test(path)
+                && old.filter(before -> !before.after().equals(summary.after())).isPresent());
     List<Fact> facts =
-        compare(facts(summary, statesOrder), old.map(before -> facts(before, statesOrder)));
+        compare(facts(summary, showsOrder), old.map(before -> facts(before, showsOrder)));
     List<Tag> tags = new ArrayList<>();
     if (step.rule().national()
         || step.limits().stream().anyMatch(limit -> limit.rule().national())) {
