@@ -116,7 +116,7 @@
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: kent-police, answer: summary, basis: report, happened: T-12 10:00, answers: { basic-facts: "Two reports of carrying a knife.", involvement: "A neighbourhood officer knew Marcus.", summary-learning: "Repeated: local police knowledge is not sought before a placement.", summary-action: "A contact for placements was named.", summary-recommendations: "Ask us before a placement is agreed." } }
     - { by: diane-whitlock, do: do-step, review: review-1, step: agency-summaries, agency: icb, answer: nothing-held, basis: report, happened: T-12 11:00 }
     - { by: diane-whitlock, do: do-step, review: review-1, step: collated, basis: report, happened: T-10 15:00 }
-    - { by: diane-whitlock, do: do-step, review: review-1, step: papers-sent, basis: report, happened: T-9 15:00 }
+    - { by: diane-whitlock, do: do-step, review: review-1, step: papers-sent, answers: { referral-in-pack: true, notification-in-pack: true, returns-in-pack: true }, basis: report, happened: T-9 15:00 }
     - { by: diane-whitlock, call: rapid-review-group, as: group, startsAt: T-7 10:00, mode: remote, basis: report, happened: T-18 09:00 }
     - { by: diane-whitlock, at: group, do: list-item, reference: $case, review: review-1, step: decision, basis: report, happened: T-18 09:05 }
     - { by: diane-whitlock, at: group, do: arrive, person: amara-cole, as: member, mode: remote, seat: local-authority, basis: report, happened: T-7 10:00 }

@@ -275,6 +275,16 @@ examples:
     when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }
     then: { refused: [KE-I-01], says: comes first }
 
+  pack:
+    name: A pack is flagged if any of its three types of document is missing
+    rules: [KE-M-01]
+    from: to-send-the-papers
+    rows:
+      - { when: { do: papers-sent }, then: { marked: { note: none } } }
+      - { when: { do: papers-sent, answers: { referral-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
+      - { when: { do: papers-sent, answers: { notification-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
+      - { when: { do: papers-sent, answers: { returns-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
+
   papers-at-the-meeting:
     name: Papers can be tabled at the meeting, and an outstanding return does not delay the decision
     rules: [KE-G-01, KE-M-01, KE-M-06, KE-M-02]

@@ -480,8 +480,11 @@ reviews:
         done by sending papers: decision
         after: [collated]
         rule: KE-G-01
-        also carries: [KE-M-01]
         tells: rapid-review-group
+        asks:
+          referral-in-pack: { name: Is the notification form in the pack?, takes: yes or no, prefill: whether the referral is in the pack, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
+          notification-in-pack: { name: Is the local authority's serious incident notification in the pack?, takes: yes or no, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
+          returns-in-pack: { name: Are all the agency summaries in the pack?, takes: yes or no, prefill: whether all returns are in the pack, personal: no, must be: yes, newly required: yes, rule: KE-M-01 }
         limits:
           - rule: KE-H-05
             says: The Partnership Team sends the report to members on day 12.

@@ -1945,6 +1945,26 @@ examples:
       - { when: { appoint: ann, agency: mkcc, deputy for: councillors, body: hcp, answers: { chairs-scrutiny: yes, substitute-notified: yes } }, then: { refused: [MK-A-25] } }
       - { name: A person who is not a councillor is not asked, when: { appoint: ann, agency: mkuh, seat: hospital, body: hcp } }
 
+  seniority-of-members:
+    name: Members are senior managers, and those of the Delivery Group can direct resources
+    rules: [MK-A-06, MK-A-17]
+    rows:
+      - { when: { appoint: ann, agency: mkcc, post: director-adults, answers: { seniority: chief-officer } } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: child-death, answers: { seniority: senior-manager } } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: child-death, answers: { seniority: manager } }, then: { refused: [MK-A-17] } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: delivery, answers: { seniority: manager } } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: delivery, answers: { seniority: other } }, then: { refused: [MK-A-17] } }
+      - { when: { appoint: ann, agency: mkcc, post: director-adults, answers: { seniority: manager } }, then: { refused: [MK-A-06] } }
+      - { name: Another system need not answer, when: { appoint: ann, agency: tvp, seat: police, body: child-death } }
+
+  a-voting-members-deputy:
+    name: A voting member's deputy is senior enough and briefed
+    rules: [MK-A-22]
+    rows:
+      - { when: { appoint: ann, agency: icb, deputy for: health, body: csp, answers: { seniority: manager, briefing: given } } }
+      - { when: { appoint: ann, agency: icb, deputy for: health, body: csp, answers: { seniority: other, briefing: given } }, then: { refused: [MK-A-22] } }
+      - { when: { appoint: ann, agency: icb, deputy for: health, body: csp, answers: { seniority: manager, briefing: none } }, then: { refused: [MK-A-22] } }
+
   a-councillors-substitute:
     name: Notice of a councillor's substitute must be given before the meeting starts; other deputies need no notice
     rules: [MK-A-27]

@@ -127,6 +127,8 @@ outside:
 appointment asks:
   chairs-scrutiny: { name: Chairs one of the council's scrutiny committees, takes: yes or no, personal: no }
   substitute-notified: { name: Democratic Services was notified of the substitute in writing before the start of the meeting, takes: yes or no, personal: no }
+  seniority: { name: Seniority in their organisation, one of: { chief-officer: Chief officer, senior-manager: Senior manager who can make decisions for it, manager: Other manager who can direct resources, other: None of these }, personal: no }
+  briefing: { name: Briefing of the deputy, one of: { given: They have been briefed, planned: They will be briefed before they attend, none: No briefing is planned }, personal: no }
 
 # Case details. Only those marked "personal: no" are stored in the audit trail itself.
 facts:
@@ -261,6 +263,7 @@ bodies:
     cites: Handbook, Safeguarding Partnership terms of reference
     level: refuse
     assumed: The council's fifth member can be in any role.
+    not if: [{ rule: MK-A-06, says: Members are chief officers or senior managers., cites: "Handbook, Safeguarding Partnership terms of reference", level: refuse, fact: seniority, is: [manager, other], optional in the api: yes }]
     seats:
       council-adults: { name: Director of Adult Services, agency: mkcc, held by: director-adults }
       council-children: { name: Director of Children's Services, agency: mkcc, held by: director-children }
@@ -347,6 +350,7 @@ bodies:
     says: The council's adult and children's services, the police, the integrated care board, CNWL, the university hospital and public health are members.
     cites: Handbook, Review terms of reference
     level: refuse
+    not if: [{ rule: MK-A-17, says: "Members of the working groups are senior managers who can make decisions for their agency. In the Delivery Group, they are managers who can direct resources.", cites: "Handbook, working group terms of reference", level: refuse, fact: seniority, is: [manager, other], optional in the api: yes }]
     seats:
       council-adults: { name: Council (adults), agency: mkcc, named deputy: yes }
       council-children: { name: Council (children), agency: mkcc, named deputy: yes }
@@ -380,6 +384,7 @@ bodies:
     cites: Handbook, Assurance terms of reference
     level: refuse
     assumed: Education is a member, represented by the council's Children's Services.
+    not if: [{ rule: MK-A-17, fact: seniority, is: [manager, other], optional in the api: yes }]
     seats:
       council-adults: { name: Council (adults), agency: mkcc, named deputy: yes }
       council-children: { name: Council (children), agency: mkcc, named deputy: yes }
@@ -444,6 +449,7 @@ bodies:
     cites: Handbook, Delivery terms of reference
     level: refuse
     assumed: CNWL has two members, one for the Campbell Centre and one for its mental health services.
+    not if: [{ rule: MK-A-17, fact: seniority, is: other, optional in the api: yes }]
     seats:
       police: { name: Police, agency: tvp, named deputy: yes }
       council-adults: { name: Council (adults), agency: mkcc, named deputy: yes }
@@ -519,6 +525,7 @@ bodies:
     says: The police, public health, the integrated care board, CNWL, the university hospital, the Designated Doctor for Child Deaths, the Coroner's Office and the ambulance service are members.
     cites: Handbook, Child Death terms of reference
     level: refuse
+    not if: [{ rule: MK-A-17, fact: seniority, is: [manager, other], optional in the api: yes }]
     seats:
       police: { name: Police, agency: tvp, named deputy: yes }
       public-health: { name: Public health, agency: mkcc, named deputy: yes }
@@ -566,6 +573,15 @@ bodies:
     level: refuse
     also carries: MK-C-13
     assumed: The council has three political groups, each with one councillor.
+    not if:
+      - rule: MK-A-22
+        says: A voting member who cannot attend should send a deputy, who must be senior enough and briefed.
+        cites: Handbook, Community Safety Partnership terms of reference
+        level: refuse
+        assumed: A manager who can direct resources is senior enough.
+        deputies only: yes
+        optional in the api: yes
+        any of: [{ fact: seniority, is: other }, { fact: briefing, is: none }]
     seats:
       cabinet-member: { name: Cabinet member for community safety, agency: mkcc, held by: csp-chair, counts: no, votes: no }
       area-commander: { name: Police Area Commander, agency: tvp, held by: police-area-commander, deputy: yes }
@@ -4390,7 +4406,6 @@ rules:
   - { rule: MK-A-31, says: "The handbook names eleven kinds of relevant agency.", cites: "Handbook, Relevant Agencies", level: inform }
   - { rule: MK-A-30, says: "The MK Together Team collects information, distributes papers, administers meetings and runs procurement.", cites: "Thresholds, MK Together Team", level: inform }
   - { rule: MK-A-29, says: "The Review Group is the panel for a concise review that needs no separate panel.", cites: "Handbook, Review terms of reference", level: inform }
-  - { rule: MK-A-22, says: "A voting member of the Community Safety Partnership who cannot attend should send a deputy.", cites: "Handbook, Community Safety Partnership terms of reference", level: inform }
   - { rule: MK-A-12, says: "The panel considers children's cases, adults' cases and domestic homicides.", cites: "Handbook, Arrangements for commissioning and publishing reviews", level: inform }
   - { rule: MK-A-09, says: "Four working groups report to the Safeguarding Partnership, each chaired by its sponsor.", cites: "Handbook, Working Groups", level: inform }
   - { rule: MK-A-04, says: "The Safeguarding Partnership is both the Safeguarding Adults Board and the partnership for children.", cites: "Handbook, Our safeguarding arrangements", level: inform }

@@ -269,7 +269,9 @@ final class CanaryScenarios {
     steps.collectReturns("summary", "involvement", "kent-police");
     steps.manageAccess();
     steps.complete("collated", "'answers': {'information-refused': false}");
-    steps.complete("papers-sent");
+    steps.complete(
+        "papers-sent",
+        "'answers': {'referral-in-pack': true, 'notification-in-pack': true, 'returns-in-pack': true}");
     steps.callMeeting("rapid-review-group", "decision", NO_SECRET);
     declare(kent, GRANTED, DECIDER);
     steps.attend(Map.of("@DECIDER", "local-authority", "hannah-frost", "police"));

@@ -82,7 +82,7 @@ final class CrawlSetupScripts {
                 "'national-notification'",
                 "'summaries-requested'",
                 "'collated', 'answers': {'information-refused': false}",
-                "'papers-sent'")
+                "'papers-sent', 'answers': {'referral-in-pack': true, 'notification-in-pack': true, 'returns-in-pack': true}")
             .map(
                 step ->
                     "{'do': 'do-step', 'review': 'review-1', 'step': "

@@ -26,11 +26,25 @@ public sealed interface Exclusion {
    */
   RuleDescription describe(Vocabulary vocabulary);
 
-  /** Excludes a person whose declarations for the appointment meet the criterion. */
-  record Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly) implements Exclusion {
+  /**
+   * Excludes a person whose declarations for the appointment meet the criterion.
+   *
+   * @param optional whether an API client may leave its questions unanswered
+   */
+  record Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly, boolean optional)
+      implements Exclusion {
+    /** Creates an exclusion whose questions must be answered. */
+    public Declared(Criterion when, Optional<Rule> rule, boolean deputiesOnly) {
+      this(when, rule, deputiesOnly, false);
+    }
+
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return said(when.describe(vocabulary));
+      RuleDescription condition = said(when.describe(vocabulary));
+      return optional
+          ? new RuleDescription(
+              condition.says() + " (other systems may leave this unanswered)", condition.parts())
+          : condition;
     }
   }
 

@@ -76,7 +76,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
                   + Sentence.and(finding.because(Answer.YES))
                   + ".",
               "Select a different person."));
-    } else if (finding.answer() == Answer.NOT_KNOWN) {
+    } else if (finding.answer() == Answer.NOT_KNOWN && !exclusion.optional()) {
       exclusion
           .when()
           .factIds()

@@ -34,6 +34,7 @@ public final class EligibilityParser {
   private Exclusion exclusion(YamlSection section) {
     Optional<Rule> rule = context.rules().optionalRule(section);
     boolean deputies = section.flag("deputies only", false);
+    boolean optional = section.flag("optional in the api", false);
     Optional<YamlNode.Text> tag = section.optionalText("works for");
     if (tag.filter(text -> text.text().equals(Exclusion.WorksForOne.ANY_AGENCY)).isPresent()) {
       return new Exclusion.WorksForOne(
@@ -48,6 +49,7 @@ public final class EligibilityParser {
         : new Exclusion.Declared(
             new CriterionParser(context, SymbolKind.APPOINTMENT_ASK).parseInline(section),
             rule,
-            deputies);
+            deputies,
+            optional);
   }
 }

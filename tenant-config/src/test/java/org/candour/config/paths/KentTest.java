@@ -218,7 +218,17 @@ class KentTest {
   private String meets() {
     return path.on("2026-04-15")
         .by("partnership-manager")
-        .does(path.done("collated", Map.of("information-refused", no())), path.done("papers-sent"))
+        .does(
+            path.done("collated", Map.of("information-refused", no())),
+            path.done(
+                "papers-sent",
+                Map.of(
+                    "referral-in-pack",
+                    yes(),
+                    "notification-in-pack",
+                    yes(),
+                    "returns-in-pack",
+                    yes())))
         .meeting(
             GROUP,
             "decision",

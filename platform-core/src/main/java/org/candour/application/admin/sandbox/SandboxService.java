@@ -35,6 +35,8 @@ import org.candour.application.store.admin.SandboxPolicyRef;
 import org.candour.application.store.admin.SandboxRepository;
 import org.candour.application.store.admin.SandboxRow;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -210,8 +212,9 @@ public class SandboxService {
             new InitialAppointmentService.First(runner.name(), appoint(runner, from, Map.of()))));
     TenantUser by = new TenantUser(sandbox, runner.person());
     Map<String, Value> nothing =
-        framework.appointmentAsks().keySet().stream()
-            .collect(Collectors.toMap(ask -> ask, ask -> new Value.YesNo(false)));
+        framework.appointmentAsks().values().stream()
+            .filter(ask -> ask.kind() == FieldKind.YES_NO)
+            .collect(Collectors.toMap(Field::id, ask -> new Value.YesNo(false)));
     for (SandboxCast.Role role : cast.subList(1, cast.size())) {
       casework
           .people()
