@@ -306,6 +306,25 @@ final class PanelForm extends BuilderForm {
       chair.set("post", role(entries, document, "chair"));
     }
     chair.set("vice", role(entries, document, "vice"));
+    addSeatIfMissing(changed, chair.text("post"), "Chair");
+    addSeatIfMissing(changed, chair.text("vice"), "Vice chair");
+  }
+
+  /** Only members are invited to meetings, so a chair who is not one joins without a vote. */
+  private static void addSeatIfMissing(Node changed, String post, String name) {
+    Node seats = changed.get("seats");
+    if (!post.isEmpty()
+        && seats.keys().stream().noneMatch(key -> seats.get(key).texts("held by").contains(post))) {
+      boolean taken = seats.keys().stream().anyMatch(key -> seats.get(key).text("name").equalsIgnoreCase(name));
+      String seatName = taken ? name + " (" + Sentence.ofId(post) + ")" : name;
+      changed
+          .open("seats")
+          .open(PolicyIdGenerator.of(seatName, new HashSet<>(seats.keys())))
+          .set("name", seatName)
+          .set("held by", post)
+          .set("votes", "no")
+          .set("counts", "no");
+    }
   }
 
   private String role(Entries entries, PolicyDocument document, String field) {

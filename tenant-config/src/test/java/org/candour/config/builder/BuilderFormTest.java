@@ -172,7 +172,8 @@ class BuilderFormTest {
         "frequency: 1 in month");
 
     Constitution panel = Objects.requireNonNull(author.framework().bodies().get("review-group"));
-    assertThat(panel.body().seats()).hasSize(4);
+    assertThat(panel.body().seats()).hasSize(5);
+    assertThat(author.value("bodies.review-group.seats.chair.held by")).isEqualTo("group-chair");
     assertThat(panel.quorumRule().orElseThrow().says())
         .isEqualTo("The Review Group is quorate with all three safeguarding partners.");
     assertThat(panel.meetings()).hasSize(1);
