@@ -64,3 +64,15 @@ create table survey_answer (
   primary key (partnership, subject, review, audience, id),
   constraint survey_answer_case foreign key (partnership, subject) references review_case (partnership, id)
 ) engine = InnoDB default character set ascii collate ascii_bin;
+
+create trigger survey_link_no_update before update on survey_link for each row
+  signal sqlstate '45000' set message_text = 'survey_link is append-only';
+
+create trigger survey_link_no_delete before delete on survey_link for each row
+  signal sqlstate '45000' set message_text = 'survey_link is append-only';
+
+create trigger survey_reply_no_update before update on survey_reply for each row
+  signal sqlstate '45000' set message_text = 'survey_reply is append-only';
+
+create trigger survey_reply_no_delete before delete on survey_reply for each row
+  signal sqlstate '45000' set message_text = 'survey_reply is append-only';

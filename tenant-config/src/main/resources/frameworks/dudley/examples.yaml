@@ -228,7 +228,8 @@ examples:
     given: [{ at: 2026-03-02, refer: child-rapid-review }, { at: 2026-03-03, do: scoping-sent }]
     rows:
       - { then: { due: { DU-H-01: 2026-03-13, DU-H-04: 2026-03-11 to 2026-03-19, DU-H-05: 2026-03-13 } } }
-      - { when: { plan: rapid-review, for: 2026-03-16 }, then: { marked: { note: [DU-H-01, DU-H-05] } } }
+      - { when: { plan: rapid-review, for: 2026-03-13 }, then: { marked: { note: [DU-H-05] } } }
+      - { when: { plan: rapid-review, for: 2026-03-16 }, then: { marked: { note: [DU-H-01] } } }
 
   meeting-day:
     name: The tenth day after the referral

@@ -17,7 +17,7 @@ import org.candour.engine.summary.CaseSummary;
 /** One row in each table of imported history and of summaries. */
 final class HistoryRows {
   static final String ID = "past-1";
-  private static final LocalDate DAY = LocalDate.of(2024, 4, 1);
+  static final LocalDate DAY = LocalDate.of(2024, 4, 1);
   static final AccessScope READER =
       new AccessScope(TestStore.SAM, false, Set.of("body:board"), DAY);
 

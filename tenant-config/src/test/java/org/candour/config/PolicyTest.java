@@ -22,6 +22,7 @@ import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.domain.quorum.vote.VotingNotSet;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.Days;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WindowCalculation;
 import org.candour.domain.time.WorkingCalendar;
@@ -83,7 +84,7 @@ class PolicyTest {
     }
 
     @Test
-    void leaves_only_the_adult_review_open_when_a_known_rough_sleeper_has_died() {
+    void offers_no_lesser_review_when_a_known_rough_sleeper_has_died() {
       Facts facts =
           new Facts(
               Map.of(
@@ -103,7 +104,8 @@ class PolicyTest {
                           .orElse(true))
               .map(o -> o.id())
               .toList();
-      assertEquals(List.of("sar"), open);
+      // Stopping because all has been learned needs a reason, which an example checks.
+      assertEquals(List.of("sar", "learning-complete"), open);
     }
 
     @Test
@@ -155,9 +157,14 @@ class PolicyTest {
     private final Framework framework = bundled("stockport");
 
     @Test
-    void has_no_fixed_clock_at_all() {
+    void sets_no_number_of_days_for_any_step() {
       assertTrue(
-          limits(framework).stream().allMatch(l -> l.shape() instanceof TimeLimitShape.SetByCase));
+          limits(framework).stream()
+              .allMatch(
+                  l ->
+                      l.shape() instanceof TimeLimitShape.SetByCase
+                          || (l.shape() instanceof TimeLimitShape.Within within
+                              && within.limit().skippingClosures().equals(new Days(0)))));
     }
 
     @Test

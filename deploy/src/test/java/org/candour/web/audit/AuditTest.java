@@ -30,6 +30,7 @@ import org.candour.application.command.AuditCommand.RecordAuditSubject;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.NoteCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PersonCommand;
 import org.candour.application.command.ProgressCommand;
@@ -473,11 +474,15 @@ class AuditTest {
                                 "event-conclusions",
                                 new Value.Text("Tilly Zebrowski was missed."))),
                         new CommandOptions(
-                            EntryBasis.REPORT,
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty()))))
+                                EntryBasis.REPORT,
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty())
+                            .allowingGaps(true))))
+        .contains("“Tilly Zebrowski”");
+    NoteCommand.AddCaseNote note = new NoteCommand.AddCaseNote("Tilly Zebrowski moved school.");
+    assertThat(refusal(casework.sharedNotes().add(UNIT, audit, note, CommandOptions.now())))
         .contains("“Tilly Zebrowski”");
     assertThat(view(GROUP_MEMBER, audit).caseView().history().toString()).doesNotContain("Tilly");
 

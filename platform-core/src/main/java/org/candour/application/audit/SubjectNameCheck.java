@@ -15,12 +15,13 @@ import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.NoteEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.rule.Reason;
 
 /**
- * Keeps the subjects' details out of an audit's steps, decisions and action plan, whose readers may
- * know the subjects only by number.
+ * Keeps the subjects' details out of an audit's steps, decisions, notes and action plan, whose
+ * readers may know the subjects only by number.
  */
 public final class SubjectNameCheck {
   private SubjectNameCheck() {}
@@ -59,6 +60,7 @@ public final class SubjectNameCheck {
   private static boolean isReadByMembers(JournalEvent event) {
     return event instanceof ProgressEvent
         || event instanceof DecisionEvent
-        || event instanceof ActionPlanEvent;
+        || event instanceof ActionPlanEvent
+        || event instanceof NoteEvent;
   }
 }

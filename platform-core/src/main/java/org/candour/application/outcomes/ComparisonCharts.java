@@ -106,16 +106,17 @@ record ComparisonCharts(Comparison comparison, List<PartnershipFigures> onScreen
             .map(
                 figures ->
                     new StackedBars.Bar(
-                        label(figures),
-                        decisions(figures.decided()),
-                        IntStream.range(0, categories.size())
-                            .mapToObj(
-                                series ->
-                                    share(
-                                        series,
-                                        outcome(figures, categories.get(series)),
-                                        figures.decided()))
-                            .toList()))
+                            label(figures),
+                            decisions(figures.decided()),
+                            IntStream.range(0, categories.size())
+                                .mapToObj(
+                                    series ->
+                                        share(
+                                            series,
+                                            outcome(figures, categories.get(series)),
+                                            figures.decided()))
+                                .toList())
+                        .outOf((double) number(figures.decided())))
             .toList();
     List<LegendEntry> legend =
         IntStream.range(0, categories.size())

@@ -3,6 +3,7 @@ package org.candour.application.sharednotes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.audit.SubjectNameCheck;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -36,9 +37,14 @@ public record SharedNoteService(CommandRunner runner, QueryRunner queries) {
               opened.row(),
               opened.journal(),
               List.of(new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, text))));
-          CaseView view =
-              new CaseViewBuilder(context.request())
-                  .ofCase(handler.find(reference), Optional.empty());
+          RequestContext.OpenedCase updated = handler.find(reference);
+          SubjectNameCheck.check(
+              context.request(),
+              opened,
+              updated.journal().entries().stream()
+                  .skip(opened.journal().entries().size())
+                  .toList());
+          CaseView view = new CaseViewBuilder(context.request()).ofCase(updated, Optional.empty());
           return new CommandRunner.Written<>(view, opened.row().reference());
         },
         where ->

@@ -46,7 +46,10 @@ final class BarLayout {
       canvas.rowLabel(y + BAR_HEIGHT / 2, left, bar.label(), bar.detail(), false);
       double unit =
           plot.scale() == StackedBars.Scale.SHARES
-              ? (RIGHT_EDGE - left - withheldWidth(bar)) / Math.max(Double.MIN_NORMAL, length(bar))
+              ? Math.min(
+                  (RIGHT_EDGE - left - withheldWidth(bar))
+                      / Math.max(Double.MIN_NORMAL, length(bar)),
+                  (RIGHT_EDGE - left) / Math.max(Double.MIN_NORMAL, bar.total()))
               : room / longest;
       paint(
           bar,

@@ -33,16 +33,32 @@ public record StackedBars(List<LegendEntry> legend, List<Bar> bars, Scale scale,
    * @param detail a second line below the label, or empty text
    * @param target where a dashed line crosses the bar
    * @param warning red text above the end of the bar, or empty text
+   * @param total what its shares are of, so that they keep their length beside withheld segments; 0
+   *     if that is not known
    */
   public record Bar(
-      String label, String detail, List<Part> parts, OptionalDouble target, String warning) {
+      String label,
+      String detail,
+      List<Part> parts,
+      OptionalDouble target,
+      String warning,
+      double total) {
 
     public Bar {
       parts = List.copyOf(parts);
     }
 
+    public Bar(
+        String label, String detail, List<Part> parts, OptionalDouble target, String warning) {
+      this(label, detail, parts, target, warning, 0);
+    }
+
     public Bar(String label, String detail, List<Part> parts) {
       this(label, detail, parts, OptionalDouble.empty(), "");
+    }
+
+    public Bar outOf(double whole) {
+      return new Bar(label, detail, parts, target, warning, whole);
     }
   }
 

@@ -34,9 +34,19 @@ public record FollowingSteps(ReviewStatus review, String step) {
                     .flatMap(
                         due ->
                             fixedDay(later.step(), due, after).stream()
+                                .filter(last -> due.clocks().isEmpty() || !missesOwn(last, day))
                                 .map(last -> new FixedDeadline(due.stepName(), due.rule(), last))))
         .filter(due -> !day.isBefore(due.day()))
         .toList();
+  }
+
+  /** A day after the step's own deadline is reported as that, not again for a shared clock. */
+  private boolean missesOwn(LocalDate deadline, LocalDate day) {
+    return day.isAfter(deadline)
+        && review.steps().stream()
+            .filter(own -> own.step().id().equals(step))
+            .flatMap(own -> own.due().stream())
+            .anyMatch(due -> due.day().equals(Optional.of(deadline)));
   }
 
   private static Optional<LocalDate> fixedDay(Step later, StepDeadline due, Set<String> steps) {

@@ -315,7 +315,8 @@ final class PanelForm extends BuilderForm {
     Node seats = changed.get("seats");
     if (!post.isEmpty()
         && seats.keys().stream().noneMatch(key -> seats.get(key).texts("held by").contains(post))) {
-      boolean taken = seats.keys().stream().anyMatch(key -> seats.get(key).text("name").equalsIgnoreCase(name));
+      boolean taken =
+          seats.keys().stream().anyMatch(key -> seats.get(key).text("name").equalsIgnoreCase(name));
       String seatName = taken ? name + " (" + Sentence.ofId(post) + ")" : name;
       changed
           .open("seats")

@@ -89,7 +89,8 @@ final class AnchorParser {
   }
 
   private DeadlineAnchor anchor(YamlNode.Text of) {
-    String text = of.text();
+    // A word processor may have changed the hyphens of the ids in a phrase.
+    String text = of.text().replaceAll("\\p{Pd}", "-");
     if (text.equals(REFERRAL)) {
       return referral();
     }

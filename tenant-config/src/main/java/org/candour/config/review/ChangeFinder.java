@@ -239,6 +239,9 @@ final class ChangeFinder {
                           .orElse(""))
           .orElse("");
     }
+    if (path.matches(".*\\.(options|outcomes)\\.[^.]+")) {
+      return "yes".equals(after.keys(path).get("closes")) ? ", which ends the review" : "";
+    }
     int steps = after.keys(path + ".steps").size();
     int seats = after.keys(path + ".seats").size();
     return steps + seats == 0

@@ -365,12 +365,20 @@ final class NationalRules {
       if (direct && !next.precedes(earlier.id(), step.id())) {
         return Optional.of("no longer waits for “" + earlier.name() + "”");
       }
+      List<String> outcomes = UnreachableSteps.outcomes(earlier);
+      boolean always =
+          outcomes.stream().allMatch(old -> UnreachableSteps.follows(review, step, earlier, old));
       for (String outcome : UnreachableSteps.outcomes(kept.get())) {
-        if (UnreachableSteps.outcomes(earlier).contains(outcome)
-            && UnreachableSteps.follows(review, step, earlier, outcome)
-            && !UnreachableSteps.follows(next, now, kept.get(), outcome)) {
+        boolean known = outcomes.contains(outcome);
+        boolean expected =
+            known
+                ? UnreachableSteps.follows(review, step, earlier, outcome)
+                : direct && always && kept.get().effect(outcome).reopens().isEmpty();
+        if (expected && !UnreachableSteps.follows(next, now, kept.get(), outcome)) {
           return Optional.of(
-              "no longer follows “" + UnreachableSteps.label(earlier, outcome) + "”");
+              known
+                  ? "no longer follows “" + UnreachableSteps.label(earlier, outcome) + "”"
+                  : "does not follow “" + UnreachableSteps.label(kept.get(), outcome) + "”");
         }
       }
     }

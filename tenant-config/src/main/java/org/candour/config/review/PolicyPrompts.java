@@ -109,7 +109,7 @@ final class PolicyPrompts {
             choices,
             "",
             "",
-            false),
+            step.rule().national()),
         (text, answer) ->
             answer.choice().equals(KEEP)
                 ? PolicyTree.set(text, at, "even when closed", "yes")
@@ -156,7 +156,7 @@ final class PolicyPrompts {
         new DraftQuestion(
             "wording:" + mismatch.rule() + ":" + mismatch.at(),
             Kind.WORDING,
-            mismatch.message() + " Has your document changed?",
+            mismatch.message() + " Do you want to update the rule’s wording?",
             List.of("The rule says: “" + mismatch.says() + "”"),
             mismatch.at(),
             choices,

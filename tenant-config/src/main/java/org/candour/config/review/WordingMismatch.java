@@ -26,6 +26,7 @@ import org.candour.domain.rule.Rule;
  */
 public record WordingMismatch(
     String rule, String at, String message, String says, String suggested) {
+  private static final String OWN_FIGURE = " In our own policy, this is ";
   private static final List<String> WORDS =
       List.of(
           "zero",
@@ -92,6 +93,8 @@ public record WordingMismatch(
       List<PolicyChanges.Changed> changes) {
     Map<String, String> before = wording(base);
     Map<String, String> now = wording(draft);
+    Set<String> national =
+        base.rules().stream().filter(Rule::national).map(Rule::says).collect(Collectors.toSet());
     List<WordingMismatch> found = new ArrayList<>();
     for (PolicyChanges.Changed change : changes) {
       String says = now.get(change.rule());
@@ -99,7 +102,8 @@ public record WordingMismatch(
           && !change.topic().equals(PolicyChanges.THE_RULE)
           && !change.was().isEmpty()
           && !change.is().isEmpty()) {
-        inChange(change, says, says.equals(before.get(change.rule())), text).ifPresent(found::add);
+        inChange(change, says, says.equals(before.get(change.rule())), national, text)
+            .ifPresent(found::add);
       }
     }
     Set<List<List<Amount>>> known =
@@ -108,7 +112,7 @@ public record WordingMismatch(
             .collect(Collectors.toSet());
     for (PolicyClause clause : draft.clauses().toList()) {
       if (!known.contains(List.of(Amount.in(clause.rule().says()), times(clause)))) {
-        inClause(clause, text)
+        inClause(clause, national, text)
             .filter(other -> found.stream().noneMatch(other::isSameAs))
             .ifPresent(found::add);
       }
@@ -129,7 +133,11 @@ public record WordingMismatch(
    * alone.
    */
   private static Optional<WordingMismatch> inChange(
-      PolicyChanges.Changed change, String says, boolean sameWording, EditablePolicy text) {
+      PolicyChanges.Changed change,
+      String says,
+      boolean sameWording,
+      Set<String> national,
+      EditablePolicy text) {
     List<Amount> was = Amount.in(String.join(" ", change.was()));
     List<Amount> is = Amount.in(String.join(" ", change.is()));
     List<Amount> written = Amount.in(says);
@@ -139,7 +147,8 @@ public record WordingMismatch(
     if (stale.isPresent()
         && !fresh.isEmpty()
         && fresh.stream().noneMatch(amount -> amount.isIn(written))) {
-      return Optional.of(of(change.rule(), change.at(), says, stale.get(), fresh.get(0), text));
+      return Optional.of(
+          of(change.rule(), change.at(), says, stale.get(), fresh.get(0), national, text));
     }
     boolean quorum =
         sameWording
@@ -169,7 +178,8 @@ public record WordingMismatch(
   }
 
   /** Finds wording that gives a length of time which none of the rule's settings here has. */
-  private static Optional<WordingMismatch> inClause(PolicyClause clause, EditablePolicy text) {
+  private static Optional<WordingMismatch> inClause(
+      PolicyClause clause, Set<String> national, EditablePolicy text) {
     String says = clause.rule().says();
     List<Amount> set = times(clause);
     List<Amount> written = Amount.in(says);
@@ -185,7 +195,8 @@ public record WordingMismatch(
     return written.stream()
         .filter(amount -> !amount.unit().isEmpty())
         .findFirst()
-        .map(amount -> of(clause.rule().id().value(), at, says, amount, set.get(0), text));
+        .map(
+            amount -> of(clause.rule().id().value(), at, says, amount, set.get(0), national, text));
   }
 
   private static List<Amount> times(PolicyClause clause) {
@@ -198,8 +209,16 @@ public record WordingMismatch(
         .toList();
   }
 
+  /** A national rule's words are not the partnership's to change, so its own figure is added. */
   private static WordingMismatch of(
-      String rule, String at, String says, Amount written, Amount set, EditablePolicy text) {
+      String rule,
+      String at,
+      String says,
+      Amount written,
+      Amount set,
+      Set<String> national,
+      EditablePolicy text) {
+    boolean isNational = national.contains(says) && !says.contains(OWN_FIGURE);
     String replacement =
         written.unit().isEmpty() || set.unit().isEmpty()
             ? written.written().replaceFirst("\\w+", Integer.toString(set.number()))
@@ -207,7 +226,7 @@ public record WordingMismatch(
     return new WordingMismatch(
         rule,
         at,
-        "Your document says "
+        (isNational ? "The national rule says " : "Your document says ")
             + written.written()
             + ", but “"
             + text.breadcrumb(at)
@@ -215,8 +234,10 @@ public record WordingMismatch(
             + set.written()
             + ".",
         says,
-        says.replaceFirst(
-            "\\b" + Pattern.quote(written.written()) + "\\b",
-            Matcher.quoteReplacement(replacement)));
+        isNational
+            ? says + OWN_FIGURE + set.written() + "."
+            : says.replaceFirst(
+                "\\b" + Pattern.quote(written.written()) + "\\b",
+                Matcher.quoteReplacement(replacement)));
   }
 }

@@ -61,8 +61,8 @@ class RuleNumberCollisionResolverTest {
     String hers = quorum(TEXT, PANEL, "Three must be there.");
     String his = quorum(TEXT, BOARD, "Three must be there.");
     String both = merged(hers, his, List.of());
-    assertEquals(Optional.of("ST-A-10"), number(both, PANEL));
-    assertEquals(Optional.of("ST-A-11"), number(both, BOARD));
+    assertEquals(Optional.of("ST-A-12"), number(both, PANEL));
+    assertEquals(Optional.of("ST-A-13"), number(both, BOARD));
     assertEquals(both, merged(both, his, List.of()), "sent again it is still the same rule");
   }
 
@@ -71,7 +71,7 @@ class RuleNumberCollisionResolverTest {
     String published = quorum(TEXT, PANEL, "Three must be there.");
     String his = quorum(TEXT, BOARD, "Ten must be there.");
     assertEquals(
-        Optional.of("ST-A-11"), number(merged(TEXT.yaml(), his, List.of(published)), BOARD));
+        Optional.of("ST-A-13"), number(merged(TEXT.yaml(), his, List.of(published)), BOARD));
   }
 
   @Test
@@ -80,8 +80,8 @@ class RuleNumberCollisionResolverTest {
         RuleNumberCollisionResolver.of(
             TEXT.yaml(), quorum(TEXT, PANEL, "Three."), quorum(TEXT, BOARD, "Ten."), List.of());
     assertEquals(
-        "rules: [ST-A-11, ST-A-100]\ndue: { ST-A-11: 2026-01-05 }",
-        numbers.applyToExamples("rules: [ST-A-10, ST-A-100]\ndue: { ST-A-10: 2026-01-05 }"));
+        "rules: [ST-A-13, ST-A-120]\ndue: { ST-A-13: 2026-01-05 }",
+        numbers.applyToExamples("rules: [ST-A-12, ST-A-120]\ndue: { ST-A-12: 2026-01-05 }"));
   }
 
   @Test
@@ -91,8 +91,8 @@ class RuleNumberCollisionResolverTest {
     String same =
         hers.yaml()
             .replaceFirst(
-                "quorum: not set",
-                "quorum: { rule: ST-A-10, says: Ten must be there., cites: Policy, level: inform,"
+                "(?s)(\n  safeguarding-board:.*?)quorum: not set",
+                "$1quorum: { rule: ST-A-12, says: Ten must be there., cites: Policy, level: inform,"
                     + " at least: 10, online: counts }");
     EditablePolicy both = EditablePolicy.of(same).orElseThrow();
     PolicySectionForm form = PolicySectionForm.of(both, BOARD, "quorum");
@@ -104,6 +104,6 @@ class RuleNumberCollisionResolverTest {
     assertEquals(List.of(), form.edits(name -> sent.getOrDefault(name, List.of())));
     sent.put(RuleForm.NUMBER, List.of("own"));
     String mended = YamlEdits.apply(same, form.edits(name -> sent.getOrDefault(name, List.of())));
-    assertEquals(same.replace("ST-A-10, says: Ten", "ST-A-11, says: Ten"), mended);
+    assertEquals(same.replace("ST-A-12, says: Ten", "ST-A-13, says: Ten"), mended);
   }
 }

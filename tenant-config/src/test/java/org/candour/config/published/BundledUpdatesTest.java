@@ -53,15 +53,14 @@ class BundledUpdatesTest {
 
   @Test
   void keeps_and_reports_the_partnerships_value_where_both_changed_it() {
-    String path = "reviews.child-rapid-review.steps.fuller-information.level";
+    String path = "reviews.child-rapid-review.steps.national-panel.level";
     PolicyText own = bundled(DUDLEY, 1, new YamlEdit.Put(path, "warn"));
 
     BundledUpdate update = BundledUpdates.apply(DUDLEY, 1, own);
 
     assertThat(layout(update.merged().text()).value(path)).contains("warn");
     assertThat(update.conflicts())
-        .containsExactly(
-            new PolicyTextService.MergeConflict(path, "warn", "refuse unless a reason is given"));
+        .containsExactly(new PolicyTextService.MergeConflict(path, "warn", "refuse"));
   }
 
   @Test

@@ -73,6 +73,7 @@ class DraftQuestionsTest {
     assertThat(questions.all())
         .extracting(DraftQuestion::asks)
         .containsExactly("Is “Referrer told” still needed when the review ends?");
+    assertThat(questions.unanswered(Map.of())).as("it carries a national rule").hasSize(1);
     for (String choice : List.of("keep", "skip")) {
       assertThat(DraftQuestions.about(compare(BASE, answer(questions, draft, choice))).all())
           .isEmpty();
@@ -88,11 +89,13 @@ class DraftQuestionsTest {
         .singleElement()
         .extracting(DraftQuestion::asks)
         .asString()
-        .startsWith("Your document says 5 working days, but")
+        .startsWith("The national rule says 5 working days, but")
         .contains("is set to 3 working days.");
     assertThat(answer(questions, draft, "keep")).isEqualTo(draft);
     String reworded = answer(questions, draft, "here");
-    assertThat(rules(reworded).get("NA-C-02").says()).contains("within 3 working days");
+    assertThat(rules(reworded).get("NA-C-02").says())
+        .contains("within 5 working days")
+        .endsWith("In our own policy, this is 3 working days.");
     assertThat(compare(BASE, reworded).mismatches()).isEmpty();
   }
 
@@ -185,5 +188,24 @@ class DraftQuestionsTest {
     assertThat(questions.unanswered(Map.of()))
         .extracting(DraftQuestion::id)
         .containsExactly("national:NA-C-02");
+  }
+
+  @Test
+  void skippingANationalStepAfterANewOutcomeNeedsAReason() {
+    String draft =
+        put(
+            BASE,
+            STEPS + "decision.options.single",
+            Map.of("name", "Single agency", "closes", "yes"));
+    DraftQuestions questions = DraftQuestions.about(compare(BASE, draft));
+
+    assertThat(lines(compare(BASE, draft)))
+        .singleElement()
+        .asString()
+        .endsWith("which ends the review");
+    assertThat(compare(BASE, answer(questions, draft, "keep")).departures()).isEmpty();
+    assertThat(compare(BASE, answer(questions, draft, "skip")).departures())
+        .flatExtracting(Departure::changes)
+        .anyMatch(change -> change.endsWith("does not follow “Single agency”"));
   }
 }
