@@ -1,5 +1,9 @@
 package org.candour.config.builder;
 
+import java.util.HashMap;
+import java.util.Map;
+import org.candour.config.form.OptionRestriction;
+
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -96,6 +100,9 @@ record OptionInputs(Node current, List<PolicyFormOption> steps, String stepPath)
           String id = row.isNew() ? PolicyIdGenerator.of(name, taken) : row.id();
           Node option = options.open(id).set("name", name);
           applyEffect(entries, row, option);
+          if (row.isNew()) {
+            inheritRestriction(option);
+          }
           if (option.keys().size() == 1) {
             options.set(id, name);
           }
@@ -106,6 +113,14 @@ record OptionInputs(Node current, List<PolicyFormOption> steps, String stepPath)
       entries.reject(
           rows.get(names.size()).field("name"), "Enter at least 2 options for the decision");
     }
+  }
+
+  private void inheritRestriction(Node option) {
+    Map<String, Object> keys = new HashMap<>();
+    option.keys().forEach(key -> keys.put(key, option.items(key).get(0)));
+    OptionRestriction.inherit(
+        current.keys().stream().flatMap(id -> current.items(id).stream()).toList(), keys);
+    option.set("when", keys.getOrDefault("when", ""));
   }
 
   private static void applyEffect(Entries entries, RowKey row, Node option) {

@@ -144,6 +144,19 @@ public record PolicySectionForm(
             : FieldValidator.normalise(this, policyFormSubmission));
   }
 
+  /**
+   * Returns the path of the list to add to instead, if the section does not exist yet and consists
+   * only of that list. Saving it empty would be an error.
+   */
+  public Optional<String> firstItemPath() {
+    if (adding || text.layout().has(at) || blanks.size() != 1) {
+      return Optional.empty();
+    }
+    return Optional.of(blanks.get(0))
+        .filter(field -> field.needed() && field.kind() == Kind.PARTS)
+        .map(field -> EditablePolicy.childPath(at, field.key()));
+  }
+
   /** Returns whether the section is a question, which is required if it has a rule. */
   public boolean isQuestion() {
     return part.equals("question");

@@ -253,4 +253,16 @@ class BuilderFormTest {
     assertThat(author.review().referral().facts())
         .contains("agencies-disagreed", "the-family-complained");
   }
+
+  @Test
+  void a_new_option_that_ends_the_review_cannot_be_chosen_when_one_is_required() {
+    Author adults = new Author("templates/children-and-adults");
+    String decision = "reviews.adult-review.steps.decision";
+
+    adults.save(decision, "new-option.1.name: Single agency", "new-option.1.effect: closes");
+
+    assertThat(adults.value(decision + ".options.single-agency.when"))
+        .contains("care-needs")
+        .isEqualTo(adults.value(decision + ".options.none.when"));
+  }
 }

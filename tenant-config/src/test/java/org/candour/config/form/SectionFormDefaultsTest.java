@@ -148,8 +148,9 @@ class SectionFormDefaultsTest {
 
   @Test
   void the_first_reminder_of_a_step_shares_the_rule_of_the_step() {
-    PolicySectionForm form =
-        PolicySectionForm.adding(template, STEP + ".reminders.rungs", "reminder");
+    String list =
+        PolicySectionForm.of(template, STEP + ".reminders", "reminders").firstItemPath().orElseThrow();
+    PolicySectionForm form = PolicySectionForm.adding(template, list, "reminder");
     String text = YamlEdits.apply(template.yaml(), form.edits(filled(form, Map.of())));
 
     assertThat(EditablePolicy.of(text).orElseThrow().keys(STEP + ".reminders"))

@@ -104,14 +104,20 @@ public class PolicySectionController {
               draft.page("What do you want to change?"),
               SectionListPage.of(draft, target));
       case TEXT_ONLY -> PageResponses.redirectTo(draft.url() + "/text");
-      default ->
-          show(
-              200,
-              draft,
-              request,
-              initialValues(request.sheet(text.get()), back),
-              draft.draft().draft().revision(),
-              List.of());
+      default -> {
+        PolicyEditForm sheet = request.sheet(text.get());
+        Optional<String> list =
+            sheet instanceof PolicySectionForm section ? section.firstItemPath() : Optional.empty();
+        yield list.isPresent()
+            ? PageResponses.redirectTo(draft.addUrl(list.get()))
+            : show(
+                200,
+                draft,
+                request,
+                initialValues(sheet, back),
+                draft.draft().draft().revision(),
+                List.of());
+      }
     };
   }
 
