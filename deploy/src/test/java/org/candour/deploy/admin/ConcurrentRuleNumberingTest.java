@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two users each set a quorum, and both forms assign the next free rule number, ST-A-10. */
+/** Two users each set a quorum, and both forms assign the next free rule number, ST-A-12. */
 @Tag("database")
 @DisplayName("Two new rules have two numbers")
 class ConcurrentRuleNumberingTest {
@@ -46,7 +46,7 @@ class ConcurrentRuleNumberingTest {
     Map<String, String> quorum =
         Map.of(
             "rule",
-            "ST-A-10",
+            "ST-A-12",
             "says",
             says,
             "cites",
@@ -75,8 +75,8 @@ class ConcurrentRuleNumberingTest {
         office.begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     office.draft(ANN, quorum(seen, PANEL, "One must be there."));
     DraftView both = office.draft(BEN, quorum(seen, BOARD, "One must be there."));
-    assertEquals(Optional.of("ST-A-10"), number(both, PANEL));
-    assertEquals(Optional.of("ST-A-11"), number(both, BOARD));
+    assertEquals(Optional.of("ST-A-12"), number(both, PANEL));
+    assertEquals(Optional.of("ST-A-13"), number(both, BOARD));
 
     DraftView other =
         office.begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
@@ -87,8 +87,8 @@ class ConcurrentRuleNumberingTest {
     DraftView updated =
         office.draft(ANN, new PolicyDraftCommand.UpdateDraft(seen.draft().id(), Optional.empty()));
     assertFalse(updated.newer());
-    assertEquals(Optional.of("ST-A-10"), number(updated, "bodies.audit-and-monitoring.quorum"));
-    assertEquals(Optional.of("ST-A-12"), number(updated, PANEL));
-    assertEquals(Optional.of("ST-A-11"), number(updated, BOARD));
+    assertEquals(Optional.of("ST-A-12"), number(updated, "bodies.audit-and-monitoring.quorum"));
+    assertEquals(Optional.of("ST-A-14"), number(updated, PANEL));
+    assertEquals(Optional.of("ST-A-13"), number(updated, BOARD));
   }
 }

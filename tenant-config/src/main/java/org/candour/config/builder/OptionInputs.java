@@ -1,14 +1,13 @@
 package org.candour.config.builder;
 
-import java.util.HashMap;
-import java.util.Map;
-import org.candour.config.form.OptionRestriction;
-
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.candour.config.builder.Entries.RowKey;
+import org.candour.config.form.OptionRestriction;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.PolicyIdGenerator;
 

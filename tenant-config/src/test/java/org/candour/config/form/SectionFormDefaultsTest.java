@@ -149,7 +149,9 @@ class SectionFormDefaultsTest {
   @Test
   void the_first_reminder_of_a_step_shares_the_rule_of_the_step() {
     String list =
-        PolicySectionForm.of(template, STEP + ".reminders", "reminders").firstItemPath().orElseThrow();
+        PolicySectionForm.of(template, STEP + ".reminders", "reminders")
+            .firstItemPath()
+            .orElseThrow();
     PolicySectionForm form = PolicySectionForm.adding(template, list, "reminder");
     String text = YamlEdits.apply(template.yaml(), form.edits(filled(form, Map.of())));
 
