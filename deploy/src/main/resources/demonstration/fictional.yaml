@@ -7,6 +7,14 @@
   people:
     - { id: carys-holloway, name: Carys Holloway, agency: council, posts: [business-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: council, posts: [independent-scrutineer] }
+  cases:
+    - what: a referral of today
+      lines:
+        - by: carys-holloway
+          refer: rapid-review
+          agency: council
+          facts: { person-name: Orla Venning, born: P3Y2M4D, incident-on: T-2, council-aware: T-1 10:00, abuse: suspected, died: false, seriously-harmed: true, place: our-area, lives-here: true, looked-after: false }
+          answers: { what-happened: "Orla was admitted to hospital with burns that do not match the account given. She is recovering." }
 
 - partnership: carrowby
   name: Carrowby Safeguarding Children Partnership (fictional)
@@ -14,3 +22,11 @@
   people:
     - { id: tobias-renwick, name: Tobias Renwick, agency: council, posts: [business-manager] }
     - { id: imran-qureshi, name: Imran Qureshi, agency: council, posts: [independent-scrutineer] }
+  cases:
+    - what: a referral of today
+      lines:
+        - by: tobias-renwick
+          refer: rapid-review
+          agency: council
+          facts: { person-name: Jude Halloran, born: P9Y5M11D, incident-on: T-2, council-aware: T-1 10:00, abuse: suspected, died: false, seriously-harmed: true, place: our-area, lives-here: true, looked-after: false }
+          answers: { what-happened: "Jude was found to be severely underweight after a term away from school. He is in hospital." }

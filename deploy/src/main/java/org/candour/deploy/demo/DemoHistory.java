@@ -31,11 +31,13 @@ import org.candour.domain.time.LondonTime;
 public class DemoHistory {
   private final PartnershipProvisioner provisioner;
   private final Casework casework;
+  private final DemoSeeder seeder;
 
   @Inject
-  public DemoHistory(PartnershipProvisioner provisioner, Casework casework) {
+  public DemoHistory(PartnershipProvisioner provisioner, Casework casework, DemoSeeder seeder) {
     this.provisioner = provisioner;
     this.casework = casework;
+    this.seeder = seeder;
   }
 
   /** Adds it all. Throws if a row is not imported. */
@@ -64,6 +66,11 @@ public class DemoHistory {
     for (DemoUser user : users.subList(1, users.size())) {
       execute(manager, new PersonCommand.NamePerson(user.person(), user.name()));
       user.holds().forEach(role -> execute(manager, role.toCommand(today)));
+    }
+    List<String> refused =
+        seeder.runScripts(partnership, manager(partnership).framework(), fictional.path("cases"));
+    if (!refused.isEmpty()) {
+      throw new IllegalStateException(String.join(" ", refused));
     }
   }
 

@@ -231,7 +231,11 @@ public class DemoSeeder {
   }
 
   private List<String> runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {
-    Framework framework = provisioner.framework(partnership);
+    return runScripts(partnership, provisioner.framework(partnership), scripts);
+  }
+
+  List<String> runScripts(
+      PartnershipId partnership, Framework framework, Iterable<JsonNode> scripts) {
     DemoScriptDates dates =
         new DemoScriptDates(
             LondonTime.dayOf(clock.instant()), BankHolidays.of(framework.bankHolidays()));

@@ -99,7 +99,7 @@ class DemoContentTest {
             new DemoDocumentGenerator(attachments, packs, publications, publicPage),
             CLOCK);
     assertEquals(List.of(), seeder.open());
-    new DemoHistory(provisioner, casework).seed();
+    new DemoHistory(provisioner, casework, seeder).seed();
     assertEquals(List.of(), seeder.addLearning());
     queries = new QueryRunner(own.store(), cache, CLOCK);
     generator = new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger);
