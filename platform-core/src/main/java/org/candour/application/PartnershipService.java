@@ -8,7 +8,9 @@ import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
+import org.candour.application.store.PartnershipActivity;
 import org.candour.application.store.PartnershipRepository;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.StoredFramework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -66,6 +68,13 @@ public record PartnershipService(QueryRunner queries) {
     return backfill.backfillAccess(partnership)
         + backfill.backfillSubjects(partnership)
         + backfill.backfillProgress(partnership);
+  }
+
+  /** Returns every partnership's activity, for background jobs. */
+  public List<PartnershipActivity> activity() {
+    return queries
+        .store()
+        .inTransactionWithRetry(tx -> tx.repository(PendingWorkRepository.class).activity());
   }
 
   /** Brings the summaries that charts and reports count up to date. */

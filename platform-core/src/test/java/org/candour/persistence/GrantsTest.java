@@ -90,6 +90,11 @@ class GrantsTest {
           tx.repository(QueueTotalsRepository.class).failed();
           PendingWorkRepository pending = tx.repository(PendingWorkRepository.class);
           pending.calendarRevisions();
+          pending.activity();
+          pending.withEmailsDue(TestStore.NOW, TestStore.NOW);
+          pending.withWebhooksDue(TestStore.NOW);
+          pending.withFilesToMaintain(List.of(fresh));
+          pending.withEmailsOrTasks(TestStore.NOW, TestStore.NOW, TestStore.NOW);
           for (PendingWorkRepository.Work work : PendingWorkRepository.Work.values()) {
             pending.partnershipsWith(work);
           }

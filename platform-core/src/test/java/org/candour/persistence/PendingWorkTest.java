@@ -2,27 +2,162 @@ package org.candour.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.candour.application.mail.NoticeQueries;
 import org.candour.application.mail.OutboxRepository;
 import org.candour.application.mail.OutboxRow;
+import org.candour.application.store.PartnershipActivity;
 import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.PendingWorkRepository.Work;
 import org.candour.application.store.PersonRow;
+import org.candour.application.store.StoredCalendar;
+import org.candour.application.store.admin.ClosingRow;
+import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileTextRepository;
+import org.candour.application.store.notes.NoteRepository;
+import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
 class PendingWorkTest {
-  private static List<Work> pending(TestStore db) {
-    return Stream.of(Work.values())
-        .filter(
-            work ->
-                db.get(tx -> tx.repository(PendingWorkRepository.class).partnershipsWith(work))
-                    .contains(db.here()))
-        .toList();
+  private static final Instant LATER = TestStore.NOW.plus(Duration.ofHours(1));
+
+  private static boolean lists(
+      TestStore db, Function<PendingWorkRepository, List<PartnershipId>> question) {
+    return db.get(tx -> question.apply(tx.repository(PendingWorkRepository.class)))
+        .contains(db.here());
+  }
+
+  private static List<String> pending(TestStore db) {
+    Map<String, Function<PendingWorkRepository, List<PartnershipId>>> questions = new HashMap<>();
+    Stream.of(Work.values())
+        .forEach(work -> questions.put(work.name(), all -> all.partnershipsWith(work)));
+    questions.put("EMAILS", all -> all.withEmailsDue(TestStore.NOW, Instant.EPOCH));
+    questions.put("WEBHOOKS", all -> all.withWebhooksDue(TestStore.NOW));
+    questions.put("FILES", all -> all.withFilesToMaintain(List.of(db.here())));
+    return questions.keySet().stream().filter(work -> lists(db, questions.get(work))).toList();
+  }
+
+  private static OutboxRow message(TestStore db, String kind) {
+    String id = db.openCase(db.here());
+    db.addSamAndPat(db.here());
+    return OutboxRow.of(TestStore.id(), TestStore.SAM, kind, id, "a", "1", TestStore.NOW);
+  }
+
+  private static void outbox(TestStore db, Consumer<OutboxRepository> work) {
+    db.run(tx -> work.accept(tx.repository(OutboxRepository.class)));
+  }
+
+  private static PartnershipActivity activity(TestStore db) {
+    return db.get(tx -> tx.repository(PendingWorkRepository.class).activity()).stream()
+        .filter(activity -> activity.partnership().equals(db.here()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static void close(TestStore db, int number, boolean closed) {
+    ClosingRow closing = new ClosingRow(number, closed, TestStore.NOW, TestStore.SAM);
+    db.run(tx -> tx.repository(ProvisioningRepository.class).recordClosing(db.here(), closing));
+  }
+
+  @Test
+  void a_digest_is_not_work_until_its_time(TestStore db) {
+    OutboxRow email = message(db, "yours");
+    outbox(db, outbox -> outbox.setDailyDigest(db.here(), TestStore.SAM, true));
+    outbox(db, outbox -> outbox.put(db.here(), List.of(email)));
+
+    assertThat(pending(db)).isEmpty();
+    assertThat(lists(db, all -> all.withEmailsDue(LATER, LATER))).isTrue();
+  }
+
+  @Test
+  void a_retry_is_not_work_until_its_time(TestStore db) {
+    OutboxRow email = message(db, "yours").unbatched(LATER);
+    OutboxRow webhook =
+        OutboxRow.of(TestStore.id(), TestStore.SAM, "case", email.subject(), "a", "1", LATER)
+            .toWebhook("w1");
+    outbox(db, outbox -> outbox.put(db.here(), List.of(email, webhook)));
+
+    assertThat(pending(db)).isEmpty();
+    assertThat(lists(db, all -> all.withEmailsDue(LATER, Instant.EPOCH))).isTrue();
+    assertThat(lists(db, all -> all.withWebhooksDue(LATER))).isTrue();
+  }
+
+  @Test
+  void the_emails_of_a_closed_partnership_wait_until_it_reopens(TestStore db) {
+    OutboxRow email = message(db, "yours");
+    outbox(db, outbox -> outbox.put(db.here(), List.of(email)));
+
+    close(db, 1, true);
+    assertThat(pending(db)).isEmpty();
+    close(db, 2, false);
+    assertThat(pending(db)).containsExactly("EMAILS");
+  }
+
+  @Test
+  void a_sent_notice_is_work_until_it_is_recorded(TestStore db) {
+    OutboxRow notice = message(db, "notice");
+    List<String> ids = List.of(notice.id());
+    outbox(db, outbox -> outbox.put(db.here(), List.of(notice)));
+
+    outbox(db, outbox -> outbox.end(db.here(), ids, OutboxRow.State.SENT, "", LATER));
+    assertThat(pending(db)).containsExactly("NOTICES");
+    outbox(
+        db,
+        outbox -> outbox.end(db.here(), ids, OutboxRow.State.SENT, NoticeQueries.SETTLED, LATER));
+    assertThat(pending(db)).isEmpty();
+  }
+
+  @Test
+  void emails_and_private_tasks_are_found_by_when_they_were_written(TestStore db) {
+    OutboxRow email = message(db, "yours");
+    outbox(db, outbox -> outbox.put(db.here(), List.of(email)));
+    Instant never = LATER.plusSeconds(60);
+    assertThat(lists(db, all -> all.withEmailsOrTasks(TestStore.NOW, LATER, never))).isTrue();
+    assertThat(lists(db, all -> all.withEmailsOrTasks(LATER, never, TestStore.NOW))).isFalse();
+
+    OwnNoteRow task =
+        new OwnNoteRow(
+            email.subject(),
+            TestStore.SAM,
+            "a",
+            LATER,
+            TestStore.sha(),
+            Optional.of(LocalDate.of(2026, 2, 2)),
+            false);
+    db.run(tx -> tx.repository(NoteRepository.class).put(db.here(), task));
+    assertThat(lists(db, all -> all.withEmailsOrTasks(LATER, never, never))).isTrue();
+    assertThat(lists(db, all -> all.withEmailsOrTasks(never, never, LATER))).isTrue();
+    assertThat(lists(db, all -> all.withEmailsOrTasks(never, never, never))).isFalse();
+  }
+
+  @Test
+  void activity_changes_with_a_calendar_and_a_closing(TestStore db) {
+    PartnershipActivity first = activity(db);
+    assertThat(activity(db)).isEqualTo(first);
+
+    db.run(
+        tx ->
+            tx.partnerships()
+                .saveCalendar(db.here(), new StoredCalendar(2, LATER, ByteString.utf8(""))));
+    PartnershipActivity second = activity(db);
+    assertThat(second.lastWrite()).isEqualTo(LATER);
+
+    close(db, 1, true);
+    assertThat(activity(db)).isNotEqualTo(second);
   }
 
   @Test
@@ -34,7 +169,7 @@ class PendingWorkTest {
     OutboxRow email =
         OutboxRow.of(TestStore.id(), TestStore.SAM, "yours", id, "a", "1", TestStore.NOW);
     db.run(tx -> tx.repository(OutboxRepository.class).put(db.here(), List.of(email)));
-    assertThat(pending(db)).containsExactly(Work.EMAILS);
+    assertThat(pending(db)).containsExactly("EMAILS");
 
     db.run(
         tx -> {
@@ -45,7 +180,7 @@ class PendingWorkTest {
           files.complete(db.here(), "f1", TestStore.sha(), 0, FileRow.Scan.NONE);
           files.attach(db.here(), "f1", id, 1);
         });
-    assertThat(pending(db)).containsExactly(Work.FILES);
+    assertThat(pending(db)).containsExactly("FILES");
 
     db.run(
         tx ->
@@ -54,6 +189,6 @@ class PendingWorkTest {
     assertThat(pending(db)).isEmpty();
 
     db.run(tx -> tx.repository(FileRepository.class).erase(db.here(), id, 1));
-    assertThat(pending(db)).containsExactly(Work.FILES);
+    assertThat(pending(db)).containsExactly("FILES");
   }
 }

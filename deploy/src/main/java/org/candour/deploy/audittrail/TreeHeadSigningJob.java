@@ -3,6 +3,8 @@ package org.candour.deploy.audittrail;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.logging.Level;
@@ -11,14 +13,18 @@ import org.candour.application.audittrail.RestoreRecovery;
 import org.candour.application.audittrail.TreeHeadSigner;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PartnershipActivity;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
+import org.candour.application.store.VisitSchedule;
 import org.candour.deploy.jobs.Job;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Background job that signs every partnership's tree head every {@code candour.heads.seconds}, on
- * one node at a time. The first run is soon after startup, to close any gap.
+ * Background job that signs the tree head of each partnership that needs one every {@code
+ * candour.heads.seconds}, on one node at a time. The first run is soon after startup, to close any
+ * gap.
  *
  * <p>Correctness does not depend on the lease: if two nodes sign at once, one gets a write conflict
  * on the counter.
@@ -31,6 +37,8 @@ public class TreeHeadSigningJob implements Job {
 
   private final String node = UUID.randomUUID().toString();
   private final Instant begun = Instant.now();
+  private final VisitSchedule schedule = new VisitSchedule();
+  private final InstantSource clock;
   private final Store store;
   private final TreeHeadSigner heads;
   private final RestoreRecovery restore;
@@ -38,7 +46,12 @@ public class TreeHeadSigningJob implements Job {
 
   @Inject
   public TreeHeadSigningJob(
-      Store store, TreeHeadSigner heads, RestoreRecovery restore, Config config) {
+      Store store,
+      TreeHeadSigner heads,
+      RestoreRecovery restore,
+      InstantSource clock,
+      Config config) {
+    this.clock = clock;
     this.store = store;
     this.heads = heads;
     this.restore = restore;
@@ -68,7 +81,17 @@ public class TreeHeadSigningJob implements Job {
   @Override
   public void run() {
     if (!restore.isPending() && mayRun()) {
-      long failed = heads.partnerships().stream().filter(partnership -> !sign(partnership)).count();
+      Instant now = clock.instant();
+      List<PartnershipActivity> all =
+          store.inTransactionWithRetry(tx -> tx.repository(PendingWorkRepository.class).activity());
+      int failed = 0;
+      for (PartnershipActivity activity : schedule.due(all, now)) {
+        if (sign(activity.partnership())) {
+          schedule.visited(activity, now, heads.nextIdleHead(activity.partnership()));
+        } else {
+          failed++;
+        }
+      }
       if (failed > 0) {
         throw new IllegalStateException(failed + " tree heads were not signed");
       }

@@ -2,7 +2,7 @@ package org.candour.deploy.jobs;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.logging.Level;
@@ -25,11 +25,15 @@ public class DeadlineRecalculationJob implements Job {
   private final String node = UUID.randomUUID().toString();
   private final RecalculationSchedule schedule = new RecalculationSchedule();
   private final DeadlineRecalculator recalculator;
+  private final InstantSource clock;
   private final RecurringDutyProjector recurringDuties;
 
   @Inject
   public DeadlineRecalculationJob(
-      DeadlineRecalculator recalculator, RecurringDutyProjector recurringDuties) {
+      DeadlineRecalculator recalculator,
+      RecurringDutyProjector recurringDuties,
+      InstantSource clock) {
+    this.clock = clock;
     this.recalculator = recalculator;
     this.recurringDuties = recurringDuties;
   }
@@ -47,7 +51,7 @@ public class DeadlineRecalculationJob implements Job {
   @Override
   public void run() {
     schedule
-        .due(recalculator.acquirePartnerships(node, LEASE), Instant.now())
+        .due(recalculator.acquirePartnerships(node, LEASE), recalculator::activity, clock.instant())
         .forEach(this::recalculatePartnership);
   }
 

@@ -2,19 +2,22 @@ package org.candour.deploy.jobs;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.Casework;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.store.PartnershipActivity;
+import org.candour.application.store.VisitSchedule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
 /**
  * Hourly maintenance, on one node at a time: completes outstanding erasures, rebuilds recurring
  * duties so that work lists show what has become due, deletes the private notes of people who have
- * left, and purges old sent messages.
+ * left, and purges old sent messages. A partnership that has not changed is visited once a day.
  */
 @SingletonBean
 public class HourlyMaintenanceJob implements Job {
@@ -25,6 +28,7 @@ public class HourlyMaintenanceJob implements Job {
   private static final Duration LEASE = Duration.ofMinutes(55);
 
   private final String node = UUID.randomUUID().toString();
+  private final VisitSchedule schedule = new VisitSchedule();
   private final RecurringDutyProjector recurringDuties;
   private final Casework casework;
   private final Duration sentRetention;
@@ -49,19 +53,24 @@ public class HourlyMaintenanceJob implements Job {
 
   @Override
   public void run() {
-    recurringDuties.acquirePartnerships(node, LEASE).forEach(this::maintain);
+    Instant now = casework.now();
+    schedule.visitDue(
+        recurringDuties.acquirePartnerships(node, LEASE), now, activity -> maintain(activity, now));
   }
 
   /** Catches exceptions so that one partnership's failure does not block the others. */
-  private void maintain(PartnershipId partnership) {
+  private Instant maintain(PartnershipActivity activity, Instant now) {
+    PartnershipId partnership = activity.partnership();
     try {
       casework.erasureCleanup().run(partnership);
       recurringDuties.rebuild(partnership);
       casework.notes().purgeLeavers(partnership);
       casework.mail().purge(partnership, sentRetention);
       casework.partnerships().backfillCaseProjections(partnership);
+      return activity.nextDay(now);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Hourly maintenance failed for " + partnership);
+      return VisitSchedule.NEXT_ROUND;
     }
   }
 }

@@ -2,11 +2,13 @@ package org.candour.deploy.jobs;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.Casework;
 import org.candour.application.cdi.SingletonBean;
-import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.application.store.PartnershipActivity;
+import org.candour.application.store.VisitSchedule;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -17,12 +19,11 @@ import org.candour.domain.tenancy.PartnershipId;
 public class SummaryJob implements Job {
   private static final Logger LOG = Logger.getLogger(SummaryJob.class.getName());
 
-  private final PartnershipProvisioner provisioner;
+  private final VisitSchedule schedule = new VisitSchedule();
   private final Casework casework;
 
   @Inject
-  public SummaryJob(PartnershipProvisioner provisioner, Casework casework) {
-    this.provisioner = provisioner;
+  public SummaryJob(Casework casework) {
     this.casework = casework;
   }
 
@@ -43,13 +44,19 @@ public class SummaryJob implements Job {
 
   @Override
   public void run() {
-    for (PartnershipId partnership : provisioner.all()) {
-      try {
-        casework.partnerships().backfillSummaries(partnership);
-      } catch (RuntimeException e) {
-        LOG.log(
-            Level.WARNING, e, () -> "Rebuilding the case summaries of " + partnership + " failed");
-      }
+    Instant now = casework.now();
+    schedule.visitDue(casework.partnerships().activity(), now, activity -> rebuild(activity, now));
+  }
+
+  private Instant rebuild(PartnershipActivity activity, Instant now) {
+    PartnershipId partnership = activity.partnership();
+    try {
+      casework.partnerships().backfillSummaries(partnership);
+      return activity.nextDay(now);
+    } catch (RuntimeException e) {
+      LOG.log(
+          Level.WARNING, e, () -> "Rebuilding the case summaries of " + partnership + " failed");
+      return VisitSchedule.NEXT_ROUND;
     }
   }
 }

@@ -2,7 +2,9 @@ package org.candour.deploy.mail;
 
 import jakarta.inject.Inject;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,6 +13,9 @@ import java.util.logging.Logger;
 import org.candour.application.Casework;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.mail.MailOutbox;
+import org.candour.application.reminders.ReminderService;
+import org.candour.application.store.PartnershipActivity;
+import org.candour.application.store.VisitSchedule;
 import org.candour.deploy.jobs.Job;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
@@ -26,7 +31,7 @@ import org.eclipse.microprofile.config.Config;
 public class MailJob implements Job {
   private static final Logger LOG = Logger.getLogger(MailJob.class.getName());
   private static final Duration INTERVAL = Duration.ofSeconds(15);
-  private static final int RUNS_PER_REMINDER_CHECK = 120;
+  private static final Duration REMINDER_INTERVAL = Duration.ofMinutes(30);
   private static final Duration LEASE = Duration.ofMinutes(1);
 
   private final String node = UUID.randomUUID().toString();
@@ -34,7 +39,8 @@ public class MailJob implements Job {
   private final Casework casework;
   private final Optional<SmtpServerConfig> server;
   private final SendRate rate;
-  private int round;
+  private final VisitSchedule reminders = new VisitSchedule();
+  private Optional<Instant> lastReminderCheck = Optional.empty();
 
   @Inject
   public MailJob(MailOutbox outbox, Casework casework, Config config) {
@@ -65,19 +71,25 @@ public class MailJob implements Job {
 
   @Override
   public void run() {
-    boolean remindersDue = round % RUNS_PER_REMINDER_CHECK == 0;
-    List<PartnershipId> all =
-        remindersDue
-            ? outbox.acquireAllPartnerships(node, LEASE)
-            : outbox.acquirePartnerships(node, LEASE);
-    if (remindersDue) {
-      all.forEach(this::remind);
+    Instant now = casework.now();
+    if (lastReminderCheck.filter(last -> now.isBefore(last.plus(REMINDER_INTERVAL))).isEmpty()) {
+      checkReminders(now);
     }
-    if (!remindersDue || !all.isEmpty()) { // a node that takes over the lease reminds at once
-      round++;
+    List<PartnershipId> due = outbox.acquirePartnerships(node, LEASE);
+    new MailDeliveryRun(outbox, server.orElseThrow(), Optional.empty(), rate).deliver(due);
+    due.forEach(this::recordNotices);
+  }
+
+  private void checkReminders(Instant now) {
+    List<PartnershipActivity> all = outbox.acquireAllPartnerships(node, LEASE);
+    if (all.isEmpty()) {
+      return; // without recording a check, so that a node that takes over reminds at once
     }
-    new MailDeliveryRun(outbox, server.orElseThrow(), Optional.empty(), rate).deliver(all);
-    all.forEach(this::recordNotices);
+    lastReminderCheck.ifPresent(
+        last -> casework.reminders().partnershipsToRecheck(last, now).forEach(reminders::makeDue));
+    reminders.visitDue(all, now, activity -> remind(activity, now));
+    casework.notices().partnershipsWithDelivered().forEach(this::recordNotices);
+    lastReminderCheck = Optional.of(now);
   }
 
   private void recordNotices(PartnershipId partnership) {
@@ -88,13 +100,18 @@ public class MailJob implements Job {
     }
   }
 
-  private void remind(PartnershipId partnership) {
+  private Instant remind(PartnershipActivity activity, Instant now) {
+    PartnershipId partnership = activity.partnership();
     try {
       casework.reminders().enqueue(partnership);
       casework.mail().updateInvitations(partnership);
       casework.learning().sendDueSurveys(partnership);
+      // invitations follow appointments, which start and end at midnight
+      return Collections.min(
+          List.of(activity.nextDay(now), ReminderService.nextDue(activity, now)));
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Queueing reminders failed for " + partnership);
+      return VisitSchedule.NEXT_ROUND;
     }
   }
 }

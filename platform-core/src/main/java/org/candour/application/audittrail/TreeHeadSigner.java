@@ -79,6 +79,14 @@ public class TreeHeadSigner {
         .toList();
   }
 
+  /** Returns when a partnership needs its next head even if nothing is written. */
+  public Instant nextIdleHead(PartnershipId partnership) {
+    return store
+        .inTransactionWithRetry(tx -> tx.repository(TreeHeadRepository.class).newest(partnership))
+        .map(newest -> newest.head().made().plus(IDLE_INTERVAL))
+        .orElseGet(clock::instant);
+  }
+
   /** Returns every public key that has signed a head on this service, with the current one last. */
   public Set<VerificationKey> keys() {
     Set<VerificationKey> keys = new LinkedHashSet<>();

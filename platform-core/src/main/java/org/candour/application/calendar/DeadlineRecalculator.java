@@ -14,6 +14,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PartnershipActivity;
 import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
@@ -56,6 +57,12 @@ public class DeadlineRecalculator {
             tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
                 ? tx.repository(PendingWorkRepository.class).calendarRevisions()
                 : Map.of());
+  }
+
+  /** Returns every partnership's activity. */
+  public List<PartnershipActivity> activity() {
+    return store.inTransactionWithRetry(
+        tx -> tx.repository(PendingWorkRepository.class).activity());
   }
 
   /** Renews the lease. Returns false if another node now holds it. */

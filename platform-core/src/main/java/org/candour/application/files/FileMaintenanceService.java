@@ -5,15 +5,19 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.request.Clocks;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PartnershipActivity;
 import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
+import org.candour.application.store.VisitSchedule;
 import org.candour.application.store.files.ChunkStore;
 import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
@@ -33,6 +37,7 @@ public class FileMaintenanceService {
   /** An upload takes hours at most, so one older than this was abandoned. */
   private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
 
+  private final VisitSchedule schedule = new VisitSchedule();
   private final Store store;
   private final FileStorageConfig storage;
   private final InstantSource clock;
@@ -48,13 +53,26 @@ public class FileMaintenanceService {
   public void run(String node, Duration lease) {
     if (store.inTransactionWithRetry(
         tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, node, lease))) {
-      store
-          .inTransactionWithRetry(
-              tx ->
-                  tx.repository(PendingWorkRepository.class)
-                      .partnershipsWith(PendingWorkRepository.Work.FILES))
-          .forEach(this::runOrLog);
+      runWhereDue();
     }
+  }
+
+  private void runWhereDue() {
+    Instant now = Clocks.now(clock);
+    List<PartnershipActivity> due = schedule.due(ask(PendingWorkRepository::activity), now);
+    List<PartnershipId> ids = due.stream().map(PartnershipActivity::partnership).toList();
+    List<PartnershipId> withWork = ask(pending -> pending.withFilesToMaintain(ids));
+    withWork.forEach(this::runOrLog);
+    for (PartnershipActivity activity : due) {
+      boolean again = withWork.contains(activity.partnership());
+      schedule.visited(activity, now, again ? VisitSchedule.NEXT_ROUND : activity.nextDay(now));
+    }
+  }
+
+  private <T> T ask(Function<PendingWorkRepository, T> question) {
+    return store
+        .withLongTimeout()
+        .inTransactionWithRetry(tx -> question.apply(tx.repository(PendingWorkRepository.class)));
   }
 
   /** One partnership's failure must not block the others. */

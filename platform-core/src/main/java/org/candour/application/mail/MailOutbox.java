@@ -12,9 +12,9 @@ import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PartnershipActivity;
 import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.StoredPartnership;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
@@ -53,17 +53,22 @@ public class MailOutbox {
    * @param length the duration of the lease
    */
   public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
-    return sending().acquirePartnerships(PendingWorkRepository.Work.EMAILS, LEASE, holder, length);
+    OutboxRepository.Ready ready = ready(Clocks.now(clock));
+    return sending()
+        .acquirePartnerships(
+            pending -> pending.withEmailsDue(ready.now(), ready.daily()), LEASE, holder, length);
   }
 
-  /** Returns every partnership that can send email, or none if another node holds the lease. */
-  public List<PartnershipId> acquireAllPartnerships(String holder, Duration length) {
+  /**
+   * Returns the activity of every partnership that can send email, or none if another node holds
+   * the lease.
+   */
+  public List<PartnershipActivity> acquireAllPartnerships(String holder, Duration length) {
     return store.inTransactionWithRetry(
         tx ->
             tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
-                ? tx.partnerships().all().stream()
-                    .map(StoredPartnership::id)
-                    .filter(id -> !SandboxId.isSandbox(id))
+                ? tx.repository(PendingWorkRepository.class).activity().stream()
+                    .filter(activity -> !SandboxId.isSandbox(activity.partnership()))
                     .toList()
                 : List.of());
   }

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.request.Clocks;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.PendingWorkRepository;
@@ -23,18 +24,21 @@ public record OutboxDelivery(Store store, InstantSource clock) {
   public static final Duration CLAIM = Duration.ofMinutes(15);
 
   /**
-   * Acquires the lease and returns the partnerships with waiting messages, or none if another node
+   * Acquires the lease and returns the partnerships with messages due, or none if another node
    * holds it. Sandboxes are excluded.
    *
    * @param holder the name of this node
    * @param length the duration of the lease
    */
   public List<PartnershipId> acquirePartnerships(
-      PendingWorkRepository.Work work, String lease, String holder, Duration length) {
+      Function<PendingWorkRepository, List<PartnershipId>> due,
+      String lease,
+      String holder,
+      Duration length) {
     return store.inTransactionWithRetry(
         tx ->
             tx.repository(LeaseRepository.class).tryLease(lease, holder, length)
-                ? tx.repository(PendingWorkRepository.class).partnershipsWith(work).stream()
+                ? due.apply(tx.repository(PendingWorkRepository.class)).stream()
                     .filter(partnership -> !SandboxId.isSandbox(partnership))
                     .toList()
                 : List.of());

@@ -10,8 +10,9 @@ import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.LeaseRepository;
+import org.candour.application.store.PartnershipActivity;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
-import org.candour.application.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -36,16 +37,16 @@ public class RecurringDutyProjector {
   }
 
   /**
-   * Acquires the lease and returns the open partnerships, or none if another node holds it.
+   * Acquires the lease and returns every partnership's activity, or none if another node holds it.
    *
    * @param holder the name of this node
    * @param length the duration of the lease
    */
-  public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
+  public List<PartnershipActivity> acquirePartnerships(String holder, Duration length) {
     return store.inTransactionWithRetry(
         tx ->
             tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
-                ? tx.partnerships().all().stream().map(StoredPartnership::id).toList()
+                ? tx.repository(PendingWorkRepository.class).activity()
                 : List.of());
   }
 

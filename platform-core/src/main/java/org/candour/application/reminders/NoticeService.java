@@ -24,6 +24,7 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
 import org.candour.domain.journal.EntryBasis;
@@ -55,6 +56,16 @@ public record NoticeService(QueryRunner queries) {
         ReadKind.CASE,
         reference,
         (request, opened) -> Optional.of(new NoticeQueries(request, opened).all()));
+  }
+
+  /** Returns the partnerships in which {@link #recordDelivered} may have work. */
+  public List<PartnershipId> partnershipsWithDelivered() {
+    return queries
+        .store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(PendingWorkRepository.class)
+                    .partnershipsWith(PendingWorkRepository.Work.NOTICES));
   }
 
   /**

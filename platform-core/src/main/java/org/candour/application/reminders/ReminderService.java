@@ -28,7 +28,10 @@ import org.candour.application.request.RequestContext;
 import org.candour.application.store.DueFilter;
 import org.candour.application.store.DueItem;
 import org.candour.application.store.DueRow;
+import org.candour.application.store.PartnershipActivity;
+import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
+import org.candour.application.store.VisitSchedule;
 import org.candour.application.store.actions.ActionFilter;
 import org.candour.application.store.actions.ActionItem;
 import org.candour.application.worklist.WorkListQueries;
@@ -64,6 +67,27 @@ public record ReminderService(QueryRunner queries) {
    */
   public void enqueue(PartnershipId partnership) {
     people(partnership).forEach(person -> remind(new TenantUser(partnership, person)));
+  }
+
+  /** Returns when the passing of time next makes a partnership's reminders due. */
+  public static Instant nextDue(PartnershipActivity activity, Instant now) {
+    return activity.next(EARLIEST_TIME, now);
+  }
+
+  /**
+   * Returns the partnerships in which a reminder may have become due since the last check without a
+   * new entry, because a quiet period has ended or a private task was saved.
+   */
+  public List<PartnershipId> partnershipsToRecheck(Instant lastCheck, Instant now) {
+    return queries
+        .store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(PendingWorkRepository.class)
+                    .withEmailsOrTasks(
+                        lastCheck.minus(QUIET_PERIOD),
+                        now.minus(QUIET_PERIOD),
+                        lastCheck.minus(VisitSchedule.SETTLING_TIME)));
   }
 
   private List<PersonId> people(PartnershipId partnership) {

@@ -15,7 +15,6 @@ import org.candour.application.request.Clocks;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.CaseRow;
-import org.candour.application.store.PendingWorkRepository;
 import org.candour.application.store.Store;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.application.store.webhooks.WebhookRepository;
@@ -54,7 +53,8 @@ public class WebhookOutbox {
    */
   public List<PartnershipId> acquirePartnerships(String holder, Duration length) {
     return sending()
-        .acquirePartnerships(PendingWorkRepository.Work.WEBHOOKS, LEASE, holder, length);
+        .acquirePartnerships(
+            pending -> pending.withWebhooksDue(Clocks.now(clock)), LEASE, holder, length);
   }
 
   /** Claims the oldest due message and renders it. Empty if none is due. */

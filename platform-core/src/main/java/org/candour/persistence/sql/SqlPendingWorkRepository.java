@@ -1,10 +1,16 @@
 package org.candour.persistence.sql;
 
+import java.sql.Timestamp;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.store.PartnershipActivity;
 import org.candour.application.store.PendingWorkRepository;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 /** Finds pending work through each table's (partnership, state) index. */
 public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository {
@@ -12,23 +18,100 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
   public List<PartnershipId> partnershipsWith(Work work) {
     String condition =
         switch (work) {
-          case EMAILS -> exists("outbox", "w.state = 'waiting' and w.callback = ''");
-          case WEBHOOKS -> exists("outbox", "w.state = 'waiting' and w.callback <> ''");
           case PACKS -> exists("pack_copy", "w.state = 'WAITS'");
           case POLICY_CHANGES ->
               exists("trial", "w.state = 'running'")
                   + " or "
                   + exists("move_case", "w.state = 'waiting'");
-          case FILES ->
+          case NOTICES ->
               exists(
-                  "attached_file",
-                  "(w.sealed_key is null or w.scan <> 'HARMFUL' and not exists (select 1 from file_text t where t.partnership = w.partnership and t.file = w.id))"
-                      + " and not exists (select 1 from pack_copy c where c.partnership = w.partnership and c.file = w.id)");
+                  "outbox",
+                  "w.kind = 'notice' and w.why <> 'settled' and w.state in ('sent', 'dropped')");
         };
+    return partnershipsWhere(condition, List.of());
+  }
+
+  @Override
+  public List<PartnershipId> withEmailsDue(Instant now, Instant digest) {
+    return partnershipsWhere(
+        exists(
+                "outbox",
+                "w.state = 'waiting' and w.callback = '' and if(w.mail <> '', w.next_at <= ?,"
+                    + " w.put_at <= ? or not (select r.daily from person r"
+                    + " where r.partnership = w.partnership and r.person = w.person))")
+            + " and not coalesce((select c.closed from closing c"
+            + " where c.partnership = p.partnership order by c.number desc limit 1), false)",
+        timestamps(now, digest));
+  }
+
+  @Override
+  public List<PartnershipId> withWebhooksDue(Instant now) {
+    return partnershipsWhere(
+        exists("outbox", "w.state = 'waiting' and w.callback <> '' and w.next_at <= ?"),
+        timestamps(now));
+  }
+
+  @Override
+  public List<PartnershipId> withFilesToMaintain(List<PartnershipId> among) {
+    if (among.isEmpty()) {
+      return List.of();
+    }
+    return partnershipsWhere(
+        "p.partnership in ("
+            + Sql.placeholders(among)
+            + ") and "
+            + exists(
+                "attached_file",
+                "(w.sealed_key is null or w.scan <> 'HARMFUL' and not exists (select 1 from file_text t where t.partnership = w.partnership and t.file = w.id))"
+                    + " and not exists (select 1 from pack_copy c where c.partnership = w.partnership and c.file = w.id)"),
+        among.stream().map(PartnershipId::value).toList());
+  }
+
+  @Override
+  public List<PartnershipId> withEmailsOrTasks(Instant from, Instant to, Instant tasksSince) {
+    return partnershipsWhere(
+        exists("outbox", "w.put_at between ? and ?")
+            + " or "
+            + exists(
+                "own_note",
+                "w.due_on is not null and (w.written_at between ? and ? or w.written_at >= ?)"),
+        timestamps(from, to, from, to, tasksSince));
+  }
+
+  @Override
+  public List<PartnershipActivity> activity() {
+    // "order by ... limit 1" reads one index entry; a correlated max() would read them all
+    return sql.query(
+        "select p.partnership, greatest("
+            + "coalesce((select e.recorded from journal_entry e force index (journal_entry_recorded)"
+            + " where e.partnership = p.partnership order by e.recorded desc limit 1), p.opened_at),"
+            + " coalesce((select max(c.recorded_at) from calendar c"
+            + " where c.partnership = p.partnership), p.opened_at)),"
+            + " (select count(*) from calendar c where c.partnership = p.partnership)"
+            + " + (select count(*) from framework f where f.partnership = p.partnership)"
+            + " + (select count(*) from framework_withdrawal f where f.partnership = p.partnership)"
+            + " + (select count(*) from closing c where c.partnership = p.partnership)"
+            + " + coalesce(s.closed, 0), coalesce(s.ahead_seconds, 0)"
+            + " from partnership p left join sandbox s on s.partnership = p.partnership"
+            + " order by p.partnership",
+        row ->
+            new PartnershipActivity(
+                new PartnershipId(row.getString(1)),
+                row.getTimestamp(2).toInstant(),
+                row.getLong(3),
+                Duration.ofSeconds(row.getLong(4))),
+        List.of());
+  }
+
+  private List<PartnershipId> partnershipsWhere(String condition, List<?> values) {
     return sql.query(
         "select p.partnership from partnership p where " + condition + " order by p.partnership",
         row -> new PartnershipId(row.getString(1)),
-        List.of());
+        values);
+  }
+
+  private static List<Timestamp> timestamps(Instant... instants) {
+    return Stream.of(instants).map(SqlTimestamps::forComparison).toList();
   }
 
   private static String exists(String table, String condition) {

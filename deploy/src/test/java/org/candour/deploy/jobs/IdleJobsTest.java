@@ -1,0 +1,367 @@
+package org.candour.deploy.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.candour.application.BackgroundWork;
+import org.candour.application.Casework;
+import org.candour.application.admin.TenantProvisioner;
+import org.candour.application.audittrail.RestoreRecovery;
+import org.candour.application.audittrail.TreeHeadSigner;
+import org.candour.application.calendar.DeadlineRecalculator;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.crypto.PartnershipKeys;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileMaintenanceService;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.mail.MailOutbox;
+import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.packs.PackPdfGenerator;
+import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.webhooks.SsrfGuard;
+import org.candour.application.webhooks.WebhookOutbox;
+import org.candour.deploy.admin.InitialAppointment;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.deploy.audittrail.TreeHeadSigningJob;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.files.FileMaintenanceJob;
+import org.candour.deploy.health.EnvironmentChecks;
+import org.candour.deploy.health.MetricsJob;
+import org.candour.deploy.mail.MailJob;
+import org.candour.deploy.webhooks.WebhookJob;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.CloseableStore;
+import org.candour.persistence.StandaloneStoreFactory;
+import org.candour.proof.ByteString;
+import org.candour.proof.SigningKey;
+import org.candour.proof.TreeHead;
+import org.candour.proof.TreeHeadDirectory;
+import org.eclipse.microprofile.config.Config;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("Background jobs visit only the partnerships that have work")
+class IdleJobsTest {
+  /** A Monday, at 10:00 in London. */
+  private static final Instant START = Instant.parse("2026-06-01T09:00:00Z");
+
+  private static final Duration HOUR = Duration.ofHours(1);
+  private static final PartnershipId KENT = new PartnershipId("kent");
+  private static final TenantUser HANNAH = new TenantUser(KENT, new PersonId("hannah"));
+
+  /** These jobs never look at a partnership's data. */
+  private static final Set<String> NOT_PER_PARTNERSHIP =
+      Set.of("DemoHistoryJob", "FileServicesCheckJob");
+
+  private static final Map<String, Runnable> JOBS = new LinkedHashMap<>();
+  private static InstallationFixture own;
+  private static CloseableStore store;
+  private static GreenMail mailServer;
+  private static Casework casework;
+  private static Instant now = START;
+
+  @BeforeAll
+  static void start() throws Exception {
+    own = InstallationFixture.start();
+    // the pool keeps two connections open, so none is opened while statements are counted
+    DatabaseLogin runtime = own.database().runtime();
+    store = StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 2);
+    mailServer = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    mailServer.start();
+    createJobs(() -> now);
+
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(store, InstallationFixture.TEXTS, () -> now);
+    provisioner.open(KENT);
+    provisioner.appoint(
+        KENT,
+        List.of(
+            InitialAppointment.ofPost(
+                HANNAH.person(), "Hannah", "county-council", "partnership-manager")));
+    casework
+        .people()
+        .execute(
+            HANNAH,
+            new PersonCommand.NamePerson(
+                HANNAH.person(), "Hannah", Optional.of("hannah@example.org")),
+            CommandOptions.now());
+  }
+
+  @AfterAll
+  static void stop() {
+    mailServer.stop();
+    store.close();
+    own.close();
+  }
+
+  private static void createJobs(InstantSource clock) {
+    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    casework = new Casework(store, cache, clock);
+    Config config = config();
+    ByteString secret = ByteString.of(new byte[32]);
+    FileStorageConfig storage = FileStorageConfig.of(new FileKeys(secret));
+    RecurringDutyProjector duties = new RecurringDutyProjector(store, cache, clock);
+    TreeHeadSigner signer = new TreeHeadSigner(store, SigningKey.generate(), heads(), clock);
+    RestoreRecovery restore = new RestoreRecovery(store, signer, heads(), cache, clock);
+    for (Job job :
+        List.of(
+            new HourlyMaintenanceJob(duties, casework, config),
+            new SummaryJob(casework),
+            new DeadlineRecalculationJob(
+                new DeadlineRecalculator(store, cache, clock), duties, clock),
+            new TreeHeadSigningJob(store, signer, restore, clock, config),
+            new MailJob(new MailOutbox(store, cache, clock), casework, config),
+            new WebhookJob(
+                new WebhookOutbox(store, cache, clock, new PartnershipKeys(secret)),
+                new SsrfGuard(Set.of()),
+                config),
+            new FileMaintenanceJob(new FileMaintenanceService(store, storage, clock)),
+            new MetricsJob(store, new EnvironmentChecks(config)))) {
+      JOBS.put(job.getClass().getSimpleName(), job::run);
+    }
+    // these two look at all partnerships only in some runs, so that part is called directly
+    BackgroundWork work =
+        new BackgroundWork(casework, store, cache, InstallationFixture.TEXTS, clock);
+    JOBS.put("BackgroundWorkJob", () -> assertThat(work.partnershipsWithWork()).isEmpty());
+    PackPdfGenerator packs =
+        new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger());
+    JOBS.put("PackBuildJob", () -> packs.run("node", true));
+  }
+
+  private static Path filesKey() {
+    try {
+      return Files.write(
+          own.home().folder().resolve("files.key"), Base64.getEncoder().encode(new byte[32]));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static TreeHeadDirectory heads() {
+    return new TreeHeadDirectory(own.home().folder().resolve("heads"));
+  }
+
+  private static Config config() {
+    Map<String, Object> settings =
+        Map.of(
+            "candour.home",
+            own.home().folder().toString(),
+            "candour.heads.key",
+            filesKey().toString(),
+            "candour.files.key",
+            filesKey().toString(),
+            "candour.heads.seconds",
+            300L,
+            "candour.sent.kept",
+            90L,
+            "candour.address.public",
+            "https://candour.example.org",
+            "candour.mail.host",
+            "127.0.0.1",
+            "candour.mail.port",
+            mailServer.getSmtp().getPort(),
+            "candour.mail.encryption",
+            "none",
+            "candour.mail.from",
+            "candour@example.org");
+    return (Config)
+        Proxy.newProxyInstance(
+            Config.class.getClassLoader(),
+            new Class<?>[] {Config.class},
+            (proxy, method, arguments) -> {
+              Object value = settings.get((String) arguments[0]);
+              return method.getName().equals("getValue") ? value : Optional.ofNullable(value);
+            });
+  }
+
+  private static void round(Duration later) {
+    now = now.plus(later);
+    JOBS.values().forEach(Runnable::run);
+  }
+
+  /** Moves on to 10:00 on the next Monday, and lets the jobs finish what is due. */
+  private static void nextWeek() {
+    Duration week = Duration.ofDays(7);
+    now = START.plus(week.multipliedBy(Duration.between(START, now).dividedBy(week) + 1));
+    round(Duration.ZERO);
+    round(HOUR);
+  }
+
+  private static long number(String query) throws SQLException {
+    DatabaseLogin owner = own.database().owner();
+    try (Connection connection =
+        DriverManager.getConnection(owner.url(), owner.user(), owner.password())) {
+      return number(connection, query);
+    }
+  }
+
+  private static long number(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+
+  /**
+   * Returns the statements that each job sends in a round an hour later, as the server counts them.
+   */
+  private static Map<String, Long> statementsOfARound() throws SQLException {
+    String sent =
+        "select sum(variable_value) from information_schema.global_status where variable_name in"
+            + " ('COM_SELECT', 'COM_INSERT', 'COM_UPDATE', 'COM_DELETE')";
+    now = now.plus(HOUR);
+    Map<String, Long> counts = new TreeMap<>();
+    DatabaseLogin owner = own.database().owner();
+    try (Connection connection =
+        DriverManager.getConnection(owner.url(), owner.user(), owner.password())) {
+      for (Map.Entry<String, Runnable> job : JOBS.entrySet()) {
+        long before = number(connection, sent);
+        job.getValue().run();
+        counts.put(job.getKey(), number(connection, sent) - before - 1);
+      }
+    }
+    return counts;
+  }
+
+  private static void openPartnerships(int from, int to) {
+    ByteString text = InstallationFixture.TEXTS.bundled().get("stockport");
+    Framework framework = InstallationFixture.TEXTS.framework(text);
+    store.inTransaction(
+        tx -> {
+          for (int number = from; number < to; number++) {
+            TenantProvisioner.open(tx, new PartnershipId("idle-" + number), framework, text, now);
+          }
+          return true;
+        });
+  }
+
+  /** Refers a case through another node, which tells the jobs nothing. */
+  private static void refer() {
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid-review",
+            "county-council",
+            Map.of(
+                "panel-notified", new Value.YesNo(true), "child-name", new Value.Text("Ida Quill")),
+            Map.of(
+                "national-reference",
+                new Value.Text("N-1"),
+                "initial-assessment",
+                new Value.Text("Seen at home.")));
+    Casework other =
+        new Casework(store, new ReferenceDataCache(InstallationFixture.TEXTS), () -> now);
+    assertThat(other.cases().refer(HANNAH, referral, CommandOptions.now()))
+        .isInstanceOf(Outcome.Done.class);
+  }
+
+  private static TreeHead newestHead() throws IOException {
+    return heads().newest(KENT.value()).orElseThrow().head();
+  }
+
+  @Test
+  void an_idle_round_sends_as_many_statements_with_many_partnerships_as_with_few()
+      throws Exception {
+    openPartnerships(1, 5);
+    nextWeek();
+    round(HOUR);
+    Map<String, Long> few = statementsOfARound();
+
+    openPartnerships(5, 30);
+    round(HOUR);
+
+    assertThat(statementsOfARound()).isEqualTo(few);
+    assertThat(few.values()).allSatisfy(count -> assertThat(count).isBetween(1L, 10L));
+  }
+
+  @Test
+  void every_job_is_counted() throws IOException {
+    List<String> all = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (Files.readString(file).contains("implements Job")) {
+          all.add(file.getFileName().toString().replace(".java", ""));
+        }
+      }
+    }
+    all.removeAll(NOT_PER_PARTNERSHIP);
+    assertThat(JOBS.keySet()).containsExactlyInAnyOrderElementsOf(all);
+  }
+
+  @Test
+  void a_case_from_an_earlier_release_is_signed_and_projected_in_the_next_round() throws Exception {
+    nextWeek();
+    refer();
+    DatabaseLogin owner = own.database().owner();
+    try (Connection connection =
+            DriverManager.getConnection(owner.url(), owner.user(), owner.password());
+        Statement statement = connection.createStatement()) {
+      statement.executeUpdate("delete from review_progress"); // which that release does not write
+    }
+
+    round(Duration.ofMinutes(1));
+
+    assertThat(newestHead().entries())
+        .isEqualTo(number("select count(*) from journal_entry where partnership = 'kent'"));
+    long cases = number("select count(*) from review_case");
+    assertThat(number("select count(distinct subject) from review_progress")).isEqualTo(cases);
+    assertThat(number("select count(*) from case_summary")).isEqualTo(cases);
+  }
+
+  @Test
+  void the_passing_of_time_alone_brings_a_reminder_and_a_daily_head() throws Exception {
+    nextWeek();
+    refer();
+    round(HOUR);
+    round(HOUR);
+    String late = "select count(*) from outbox where kind = 'late'";
+    long reminders = number(late);
+    long head = newestHead().counter();
+
+    round(Duration.ofHours(18)); // 07:00 on Tuesday
+    assertThat(number(late)).isEqualTo(reminders);
+    assertThat(newestHead().counter()).isEqualTo(head);
+
+    round(HOUR);
+    assertThat(number(late)).isGreaterThan(reminders);
+
+    round(Duration.ofHours(4));
+    assertThat(newestHead().counter()).isEqualTo(head + 1);
+  }
+}
