@@ -58,7 +58,8 @@ public record InstallationFixture(
     return database;
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  /** Copies a directory with everything in it. */
+  public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);

@@ -90,7 +90,7 @@ class PackBenchmark {
   }
 
   /** Polls until the pack is ready, as the page does. */
-  private static String awaitPack(PageClient manager, String pack)
+  static String awaitPack(PageClient manager, String pack)
       throws IOException, InterruptedException {
     String page = manager.page(pack);
     while (page.contains("<progress")) {
@@ -101,7 +101,7 @@ class PackBenchmark {
   }
 
   /** Submits an agency's return with its chronology. */
-  private static void answers(SimulatedAgencyUser agency) throws IOException, InterruptedException {
+  static void answers(SimulatedAgencyUser agency) throws IOException, InterruptedException {
     agency.confirmImport(agency.upload("ours.csv", SimulatedAgencyUser.csv(ENTRIES)));
     Map<String, String> form =
         PageClient.hidden(agency.pages().page(agency.answer()), "value=\"send\"");
@@ -111,8 +111,7 @@ class PackBenchmark {
     assertTrue(agency.pages().page(agency.answer()).contains("was sent by"));
   }
 
-  private static void attaches(PageClient manager, String files)
-      throws IOException, InterruptedException {
+  static void attaches(PageClient manager, String files) throws IOException, InterruptedException {
     SampleUpload notes = SampleUpload.of(notes());
     for (int i = 0; i < FILES; i++) {
       manager.send(files, "files", "Notes " + i + ".pdf", notes, 303);

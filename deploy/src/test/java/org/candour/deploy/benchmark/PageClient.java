@@ -29,10 +29,15 @@ record PageClient(HttpClient http, URI service, String cookies, String formToken
 
   static PageClient of(DemoSignInClient door, DemoSignInClient.Person person)
       throws IOException, InterruptedException {
+    return of(door, door.session(person));
+  }
+
+  /** Returns a client for a session that has already begun. */
+  static PageClient of(DemoSignInClient door, String session) {
     return new PageClient(
         door.http(),
         door.service(),
-        "candour-form=" + door.formToken() + "; candour=" + door.session(person),
+        "candour-form=" + door.formToken() + "; candour=" + session,
         door.formToken());
   }
 
@@ -42,6 +47,15 @@ record PageClient(HttpClient http, URI service, String cookies, String formToken
 
   String page(String path) throws IOException, InterruptedException {
     return expect(http.send(request(path).build(), BodyHandlers.ofString()), 200).body();
+  }
+
+  /** Returns a page after any redirects, unless one leads to signing in. */
+  String follow(String path) throws IOException, InterruptedException {
+    HttpResponse<String> answer = http.send(request(path).build(), BodyHandlers.ofString());
+    String location = answer.headers().firstValue("Location").orElse("");
+    return location.contains("/p/") && !location.contains("sign-in")
+        ? follow(location)
+        : expect(answer, 200).body();
   }
 
   int status(String path) throws IOException, InterruptedException {

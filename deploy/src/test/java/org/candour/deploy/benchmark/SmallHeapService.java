@@ -87,7 +87,7 @@ record SmallHeapService(RunningService service, DemoSignInClient door, Path gcLo
   private String grantAccess() {
     DatabaseClient administrator = new DatabaseClient(service.home());
     String grant =
-        "grant select, insert, update on candour.* to '%s'@'127.0.0.1' identified by '%s'";
+        "grant select, insert, update, delete on candour.* to '%s'@'127.0.0.1' identified by '%s'";
     assertThat(administrator.query(grant.formatted(ACCOUNT, PASSWORD))).isEmpty();
     return "jdbc:mysql://127.0.0.1:"
         + administrator.query("select @@port")

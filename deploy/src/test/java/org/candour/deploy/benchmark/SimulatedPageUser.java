@@ -1,0 +1,142 @@
+package org.candour.deploy.benchmark;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.candour.domain.tenancy.PartnershipId;
+import org.jsoup.Jsoup;
+
+/**
+ * A signed-in user of the pages. Of twenty actions, five open the home page, six a case and one
+ * each of seven other pages. The business unit changes a case's details in the other two; anyone
+ * else opens a case.
+ */
+final class SimulatedPageUser {
+  private static final String MIX = "hhhhhcccccclwmaoysee";
+  private static final Pattern CASE_LINK = Pattern.compile("/cases/([A-Z][A-Z0-9-]+)");
+  private static final String NAME = "fact-subject-name";
+
+  /** One action. Its time includes any redirect, and any delay after it was due to start. */
+  record Sample(String action, long due, double millis, Optional<String> error) {}
+
+  private final PageClient client;
+  private final String base;
+  private final List<String> editable;
+  private final List<String> cases;
+  private final Random random;
+
+  /**
+   * Creates a user.
+   *
+   * @param cases the cases to open; if empty, those that the user's home page links to
+   * @param editable the cases to change; empty unless the user is in the business unit
+   */
+  SimulatedPageUser(
+      PageClient client,
+      PartnershipId partnership,
+      List<String> cases,
+      List<String> editable,
+      long seed) {
+    this.client = client;
+    this.base = "/p/" + partnership.value();
+    this.cases = new ArrayList<>(cases);
+    this.editable = editable;
+    this.random = new Random(seed);
+  }
+
+  /** Acts at a fixed rate, however slow the responses are. Times are in {@link System#nanoTime}. */
+  List<Sample> act(long first, Duration every, long until) throws InterruptedException {
+    List<Sample> samples = new ArrayList<>();
+    for (long due = first; due < until; due += every.toNanos()) {
+      TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
+      char action = cases.isEmpty() ? 'h' : MIX.charAt(random.nextInt(MIX.length()));
+      if (action == 'e' && !editable.isEmpty()) {
+        edit(due, samples);
+      } else {
+        open(action, due, samples);
+      }
+    }
+    return samples;
+  }
+
+  private void open(char action, long due, List<Sample> samples) {
+    String aCase = cases.isEmpty() ? "" : "/cases/" + any(cases);
+    Map.Entry<String, String> page =
+        switch (action) {
+          case 'h' -> Map.entry("home page", "/work");
+          case 'l' -> Map.entry("case list", "/cases");
+          case 'w' -> Map.entry("everyone's tasks", "/work?whose=all");
+          case 'm' -> Map.entry("meetings", "/meetings");
+          case 'a' -> Map.entry("actions", "/actions");
+          case 'o' ->
+              editable.isEmpty()
+                  ? Map.entry("meetings", "/meetings")
+                  : Map.entry("overview", "/overview");
+          case 'y' -> Map.entry("case history", aCase + "/history");
+          case 's' -> Map.entry("case steps", aCase + "/steps");
+          default -> Map.entry("case page", aCase);
+        };
+    Optional<String> html =
+        time(page.getKey(), due, samples, () -> client.follow(base + page.getValue()));
+    if (cases.isEmpty()) {
+      html.ifPresent(
+          home ->
+              CASE_LINK
+                  .matcher(home)
+                  .results()
+                  .map(link -> link.group(1))
+                  .distinct()
+                  .forEach(cases::add));
+    }
+  }
+
+  private void edit(long due, List<Sample> samples) {
+    String path = base + "/cases/" + any(editable) + "/facts";
+    time("case details form", due, samples, () -> client.page(path))
+        .map(this::changedForm)
+        .ifPresent(
+            fields ->
+                time(
+                    "save and show the case",
+                    System.nanoTime(),
+                    samples,
+                    () -> client.follow(client.send(path, fields))));
+  }
+
+  private Map<String, String> changedForm(String html) {
+    Map<String, String> fields = new LinkedHashMap<>();
+    Jsoup.parse(html)
+        .select("form.app-form")
+        .forms()
+        .get(0)
+        .formData()
+        .forEach(field -> fields.put(field.key(), field.value()));
+    fields.remove("csrf");
+    fields.put(NAME, "Person " + random.nextInt(Integer.MAX_VALUE));
+    return fields;
+  }
+
+  private String any(List<String> references) {
+    return references.get(random.nextInt(references.size()));
+  }
+
+  private static Optional<String> time(
+      String action, long due, List<Sample> samples, Callable<String> request) {
+    Optional<String> html = Optional.empty();
+    Optional<String> error = Optional.empty();
+    try {
+      html = Optional.of(request.call());
+    } catch (Exception e) {
+      error = Optional.of(e.toString().lines().findFirst().orElseThrow());
+    }
+    samples.add(new Sample(action, due, (System.nanoTime() - due) / 1e6, error));
+    return html;
+  }
+}
