@@ -77,7 +77,8 @@ paths:
       summary: Accept an invitation to a partnership
       description: |
         Links the caller's account to the invited person and grants that person's roles. The link works once;
-        repeating the request as the same caller changes nothing.
+        repeating the request as the same caller changes nothing. A link from `change-account` moves an existing person
+        to the caller's account instead.
 
         If the invitation names an email address, the token must have the same `email` (case-insensitive) with
         `email_verified` true. Otherwise the caller has no access until the business unit confirms the account
@@ -6128,7 +6129,8 @@ components:
       bearerFormat: JWT
       description: |
         A token for this service from the trusted OIDC provider, signed with RS256 or ES256. `sub` identifies the
-        user. Group and role claims are ignored.
+        user. Group and role claims are ignored. If the service requires multi-factor authentication, a person's token
+        without a second factor gets 401 with the error `insufficient_user_authentication`. Service accounts are exempt.
 
   parameters:
     partnership:
@@ -11440,6 +11442,8 @@ components:
             - account-confirmation-requested
             - account-confirmed
             - account-declined
+            - account-change-started
+            - account-changed
             - organisation-recorded
             - history-imported
             - history-removed
@@ -13237,6 +13241,7 @@ components:
         - $ref: "#/components/schemas/WithdrawInvitation"
         - $ref: "#/components/schemas/ConfirmAccount"
         - $ref: "#/components/schemas/DeclineAccount"
+        - $ref: "#/components/schemas/ChangeAccount"
         - $ref: "#/components/schemas/SayHowToReach"
         - $ref: "#/components/schemas/Appoint"
         - $ref: "#/components/schemas/EndAppointment"
@@ -13251,6 +13256,7 @@ components:
           withdraw-invitation: "#/components/schemas/WithdrawInvitation"
           confirm-account: "#/components/schemas/ConfirmAccount"
           decline-account: "#/components/schemas/DeclineAccount"
+          change-account: "#/components/schemas/ChangeAccount"
           say-how-to-reach: "#/components/schemas/SayHowToReach"
           appoint: "#/components/schemas/Appoint"
           end-appointment: "#/components/schemas/EndAppointment"
@@ -13329,6 +13335,19 @@ components:
           properties:
             do: { type: string, enum: [decline-account] }
             request: { type: integer, format: int64, minimum: 1, description: From `accountsToConfirm` in `listPeople`. }
+    ChangeAccount:
+      description: |
+        The business unit issues a link that moves a person to a new account, in place of any pending one. The person keeps
+        their id, roles and records, and their current account works until the link is used (`comeIn`). The link is emailed
+        to `address`. If the service sends no email, hand over `link` from the response.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, person, address]
+          properties:
+            do: { type: string, enum: [change-account] }
+            person: { type: string, minLength: 1, maxLength: 80, description: "The person's id, from `listPeople`." }
+            address: { type: string, minLength: 1, description: The email address of the new account. It becomes their work address. }
     SayHowToReach:
       description: |
         Sets a person's contact details. Users set their own; the business unit can set anyone's. Omitted fields are
@@ -13434,12 +13453,14 @@ components:
       required: [person, name, appointments]
       additionalProperties: false
       properties:
-        person: { type: string, description: "The person's id at the identity provider, or a temporary id until they accept their invitation." }
+        person: { type: string, description: "The id of the person's first account at the identity provider, or a temporary id until they accept their invitation." }
         name: { type: string }
         address: { type: string, description: "The person's work email address. Shown to users who may add people." }
         telephone: { type: string, description: "Shown to the person and to users who may add people." }
         cover: { $ref: "#/components/schemas/PersonCover" }
         invited: { $ref: "#/components/schemas/PersonInvitation" }
+        account: { type: string, description: "The `sub` that they sign in with, if they have moved to a new account. Shown to users who may add people." }
+        accountChange: { $ref: "#/components/schemas/PersonAccountChange" }
         appointments: { type: array, items: { $ref: "#/components/schemas/Appointment" } }
     PersonCover:
       type: object
@@ -13459,6 +13480,15 @@ components:
         since: { type: string, format: date-time }
         until: { type: string, format: date-time, description: When the link expires. }
         accountsToConfirm: { type: array, items: { $ref: "#/components/schemas/AccountToConfirm" }, description: Oldest first. }
+    PersonAccountChange:
+      type: object
+      description: A pending link that moves the person to a new account. Shown to users who may add people.
+      required: [id, invitation]
+      additionalProperties: false
+      properties:
+        id: { type: string, description: The `person` to send in `invite-again` and `withdraw-invitation`. }
+        address: { type: string, description: "The email address of the new account. Absent if erased." }
+        invitation: { $ref: "#/components/schemas/PersonInvitation" }
     AccountToConfirm:
       type: object
       description: An account that used the link and is not verified for the invited address. It has no access unless it is confirmed.

@@ -38,9 +38,22 @@ final class ApplicationBridge {
   /** Runs a task with the tools of an installation and returns its result. */
   static <T> T call(Installation installation, Task<T> task)
       throws StartupException, IOException, ApplicationToolException {
+    return call(installation, List.of(), task);
+  }
+
+  /** Like {@link #call}, for a task that opens the store. */
+  static <T> T callWithPersistence(Installation installation, Task<T> task)
+      throws StartupException, IOException, ApplicationToolException {
+    try (ServerLibraries libraries = new ServerLibraries()) {
+      return call(installation, libraries.extract(installation), task);
+    }
+  }
+
+  private static <T> T call(Installation installation, List<Path> libraries, Task<T> task)
+      throws StartupException, IOException, ApplicationToolException {
     Thread thread = Thread.currentThread();
     ClassLoader previousLoader = thread.getContextClassLoader();
-    try (URLClassLoader loader = new IsolatedClassLoader(classPath(installation))) {
+    try (URLClassLoader loader = new IsolatedClassLoader(classPath(installation, libraries))) {
       thread.setContextClassLoader(loader); // some libraries find their services through it
       try (ApplicationTools tools =
           loader
@@ -58,7 +71,8 @@ final class ApplicationBridge {
     }
   }
 
-  private static URL[] classPath(Installation installation) throws IOException {
+  private static URL[] classPath(Installation installation, List<Path> libraries)
+      throws IOException {
     if (!Files.isDirectory(installation.classes())) {
       throw new IOException(
           "the installation is incomplete: " + installation.classes() + " is missing");
@@ -69,6 +83,9 @@ final class ApplicationBridge {
       for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).sorted().toList()) {
         urls.add(jar.toUri().toURL());
       }
+    }
+    for (Path jar : libraries) {
+      urls.add(jar.toUri().toURL());
     }
     return urls.toArray(URL[]::new);
   }

@@ -65,6 +65,16 @@ public interface ApplicationTools extends AutoCloseable {
   /** Runs the {@code policy} command. */
   int runPolicyCommand(List<String> arguments, Map<String, String> service);
 
+  /**
+   * Runs the {@code recover} command. Needs {@link ApplicationBridge#callWithPersistence}.
+   *
+   * @param publicUrl the prefix of links
+   */
+  int recover(DatabaseLogin login, List<String> arguments, String publicUrl);
+
+  /** Runs the {@code add-organisation} command, with its settings by name. */
+  int addOrganisation(List<String> arguments, Map<String, String> settings);
+
   /** Returns the known word that the input is probably a misspelling of. */
   Optional<String> suggestSpelling(String input, List<String> known);
 

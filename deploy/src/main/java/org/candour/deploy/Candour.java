@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.logging.Logger;
 import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.settings.LauncherSettings;
+import org.candour.deploy.settings.SecondFactorSettings;
 import org.candour.deploy.settings.StartupException;
 
 /**
@@ -23,8 +24,8 @@ public final class Candour {
   /**
    * Starts the service, configured entirely by settings, or runs a command: {@code verify} checks
    * the audit trail, {@code export} and {@code import} transfer a partnership, {@code backup} and
-   * {@code restore} handle all data, {@code migrate} updates the schema, and {@code policy} works
-   * on a policy held in files.
+   * {@code restore} handle all data, {@code migrate} updates the schema, {@code add-organisation}
+   * and {@code recover} administer sign-in, and {@code policy} works on a policy held in files.
    */
   public static void main(String[] arguments) {
     List<String> words = List.of(arguments);
@@ -56,7 +57,8 @@ public final class Candour {
     }
   }
 
-  private static int runCommand(List<String> words, LauncherSettings settings) {
+  private static int runCommand(List<String> words, LauncherSettings settings)
+      throws StartupException {
     String command = words.get(0);
     List<String> rest = words.subList(1, words.size());
     if (command.equals(VerifyCommand.COMMAND)) {
@@ -70,6 +72,12 @@ public final class Candour {
     }
     if (command.equals(PolicyFilesCommand.COMMAND)) {
       return PolicyFilesCommand.run(rest, settings);
+    }
+    if (command.equals(RecoverCommand.COMMAND)) {
+      return RecoverCommand.run(rest, settings);
+    }
+    if (command.equals(AddOrganisationCommand.COMMAND)) {
+      return AddOrganisationCommand.run(rest, settings);
     }
     if (command.equals(MigrateCommand.COMMAND) && rest.isEmpty()) {
       return MigrateCommand.run(settings);
@@ -87,6 +95,7 @@ public final class Candour {
     HostChecks.useJavaTrustStore();
     Installation installation = Installation.ofThisJar();
     GracefulShutdown drain = GracefulShutdown.fromSettings(settings);
+    Optional<String> secondFactorWarning = SecondFactorSettings.warning(settings);
     DailyBackupJob.kept(settings); // validates the setting before anything starts
     ListenAddress listening = ListenAddress.fromSettings(settings);
     Optional<ListenAddress> metrics = ListenAddress.ofMetrics(settings, listening);
@@ -112,6 +121,7 @@ public final class Candour {
     Logger.getLogger(Candour.class.getName())
         .info(BuildInfo.ofThisBuild().describe() + " has started");
     issuerKeys.flatMap(JwksCachingProxy::check).ifPresent(System.err::println);
+    secondFactorWarning.ifPresent(System.err::println);
     shutdown.register(
         new DailyBackupJob(settings, installation, bootstrap.home().folder()).start());
     printReadyMessage(probe, Duration.between(begun, Instant.now()), bootstrap);

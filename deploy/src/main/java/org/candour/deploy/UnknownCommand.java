@@ -17,6 +17,8 @@ final class UnknownCommand {
         backup, restore    back up or restore the whole installation
         verify             verify the audit trail
         migrate            update the schema of an external database
+        add-organisation   let an organisation's staff sign in with their work accounts
+        recover            restore access for a business unit that is locked out
         --version          print the release and its commit
       """;
 

@@ -18,15 +18,17 @@ import org.candour.domain.tenancy.PersonId;
 /** Queries for partnerships and a user's roles in them. */
 public record PartnershipService(QueryRunner queries) {
 
-  /** Returns the partnerships in which the person has a role today. */
-  public List<ListRows.Membership> of(PersonId person) {
-    return queries
-        .store()
-        .inTransactionWithRetry(tx -> tx.appointments().partnershipsOf(person))
-        .stream()
-        .flatMap(partnership -> queries.resolveCaller(new TenantUser(partnership, person)).stream())
+  /** Returns the partnerships in which the account has a role today. */
+  public List<ListRows.Membership> of(PersonId account) {
+    return queries.signedIn(account).stream()
+        .flatMap(user -> queries.resolveCaller(user).stream())
         .map(d -> new ListRows.Membership(d.who().partnership().value(), d.framework().name()))
         .toList();
+  }
+
+  /** Returns the user that a signed-in account acts as in a partnership. */
+  public TenantUser signedIn(PartnershipId partnership, PersonId account) {
+    return queries.signedIn(partnership, account);
   }
 
   /** Returns the user's roles in a partnership today, or empty if they have none. */

@@ -21,6 +21,12 @@ public interface OidcLogin {
    */
   LoginRedirect startLogin(String to) throws LoginFailedException;
 
+  /** Returns whether users can create an account at the provider; false if that is unknown. */
+  boolean offersRegistration();
+
+  /** Like {@link #startLogin}, but opens the provider's registration form if it has one. */
+  LoginRedirect startRegistration(String to) throws LoginFailedException;
+
   /**
    * Completes sign-in from the provider's redirect back.
    *
@@ -28,7 +34,7 @@ public interface OidcLogin {
    * @param attempts the request's cookies by name; the query identifies the one for this attempt
    */
   LoginResult completeLogin(@Nullable String query, java.util.Map<String, String> attempts)
-      throws LoginFailedException, ScopeRefusedException;
+      throws LoginFailedException, ScopeRefusedException, SecondFactorRequiredException;
 
   /** The name and email address in a ticket, which was validated when the user signed in. */
   AccountProfile profile(String ticket);

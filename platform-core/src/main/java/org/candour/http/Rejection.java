@@ -9,6 +9,14 @@ public enum Rejection {
   FORM("A form with an invalid or expired security token was rejected"),
   /** An invalid token. */
   TOKEN("An invalid token was rejected"),
+  /** A token of another type, such as {@code at+jwt}. */
+  TOKEN_TYPE("A rejected token did not have the required header typ: JWT"),
+  /** A token without an id. */
+  TOKEN_WITHOUT_JTI("A rejected token lacked the required claim jti"),
+  /** A token without an issue time. */
+  TOKEN_WITHOUT_IAT("A rejected token lacked the required claim iat"),
+  /** A valid token that shows neither a second factor nor a service account. */
+  SINGLE_FACTOR("A token without a second factor in amr was rejected (candour.sign-in.mfa)"),
   /** A request that exceeded a rate limit. */
   FLOOD("A request over the rate limit was rejected");
 

@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.store.AppointmentRepository;
 import org.candour.application.store.AppointmentRow;
 import org.candour.application.store.PersonRow;
@@ -22,10 +23,11 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
   public void upsertPerson(PartnershipId partnership, PersonRow person) {
     sql.update(
         "insert into person (partnership, person, name, address, telephone, covered_by,"
-            + " covered_from, covered_until) values (?, ?, ?, ?, ?, ?, ?, ?) on duplicate key"
+            + " covered_from, covered_until, account) values (?, ?, ?, ?, ?, ?, ?, ?, ?) on duplicate key"
             + " update name = values(name), address = values(address), telephone ="
             + " values(telephone), covered_by = values(covered_by), covered_from ="
-            + " values(covered_from), covered_until = values(covered_until)",
+            + " values(covered_from), covered_until = values(covered_until),"
+            + " account = values(account)",
         partnership.value(),
         person.person().value(),
         person.name(),
@@ -33,14 +35,15 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
         person.telephone().orElse(null),
         person.cover().map(coverPeriod -> coverPeriod.by().value()).orElse(null),
         person.cover().map(CoverPeriod::from).orElse(null),
-        person.cover().map(CoverPeriod::until).orElse(null));
+        person.cover().map(CoverPeriod::until).orElse(null),
+        person.account().map(PersonId::value).orElse(null));
   }
 
   @Override
   public List<PersonRow> people(PartnershipId partnership) {
     return sql.query(
-        "select person, name, address, telephone, covered_by, covered_from, covered_until from"
-            + " person where partnership = ? order by person",
+        "select person, name, address, telephone, covered_by, covered_from, covered_until,"
+            + " account from person where partnership = ? order by person",
         JpaAppointmentRepository::person,
         List.of(partnership.value()));
   }
@@ -57,7 +60,8 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
                 new CoverPeriod(
                     new PersonId(row.getString(5)),
                     row.getObject(6, LocalDate.class),
-                    row.getObject(7, LocalDate.class))));
+                    row.getObject(7, LocalDate.class))),
+        PersonId.of(row.getString(8)));
   }
 
   @Override
@@ -94,11 +98,22 @@ record JpaAppointmentRepository(JpaRowAccess rows, Sql sql) implements Appointme
   }
 
   @Override
-  public List<PartnershipId> partnershipsOf(PersonId person) {
-    return rows
-        .list("appointment.partnerships", String.class, Map.of("person", person.value()))
+  public Map<PersonId, PersonId> accounts(PartnershipId partnership) {
+    return sql
+        .query(
+            "select person, account from person where partnership = ? and account is not null",
+            row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
+            List.of(partnership.value()))
         .stream()
-        .map(PartnershipId::new)
-        .toList();
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  @Override
+  public List<PartnershipId> partnershipsOf(PersonId account) {
+    return sql.query(
+        "select partnership from appointment where person = ? and withdrawn = false"
+            + " union select partnership from person where account = ? order by partnership",
+        row -> new PartnershipId(row.getString(1)),
+        List.of(account.value(), account.value()));
   }
 }

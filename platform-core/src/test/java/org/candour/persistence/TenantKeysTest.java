@@ -37,6 +37,8 @@ class TenantKeysTest {
   /** Indexes that do not begin with the partnership, with the reason. */
   private static final Map<String, String> NOT_BY_PARTNERSHIP =
       Map.of(
+          "person.person_account",
+          "the partnerships in which a person has moved to an account",
           "appointment.appointment_partnerships",
           "where a person may go is asked before any partnership is known; it answers with ids");
 

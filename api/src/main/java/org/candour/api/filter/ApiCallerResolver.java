@@ -29,7 +29,7 @@ public class ApiCallerResolver {
   @Inject SandboxService sandboxing;
   @Inject Instance<DemoSignIns> demoUsers;
 
-  /** Returns the ID of the authenticated user. */
+  /** Returns the authenticated account. {@link #tenantUser} resolves it to a person. */
   public PersonId person() {
     return PersonId.of(token.getSubject())
         .orElseThrow(() -> new ProblemException(Problems.notSignedIn()));
@@ -48,9 +48,11 @@ public class ApiCallerResolver {
    */
   public TenantUser tenantUser(String partnership) {
     PartnershipId tenant = partnership(partnership).orElseThrow(ProblemException::notFound);
-    return new TenantUser(
-        tenant,
-        sandboxing.enter(tenant, person()).flatMap(SandboxState::plays).orElseGet(this::person));
+    return sandboxing
+        .enter(tenant, person())
+        .flatMap(SandboxState::plays)
+        .map(persona -> new TenantUser(tenant, persona))
+        .orElseGet(() -> casework.partnerships().signedIn(tenant, person()));
   }
 
   /**

@@ -392,6 +392,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
                   InvitationEvent.AccountDeclined.class,
                   new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
               Map.entry(
+                  InvitationEvent.AccountChangeStarted.class,
+                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
+              Map.entry(
+                  InvitationEvent.AccountChanged.class,
+                  new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
+              Map.entry(
                   OrganisationEvent.OrganisationRecorded.class,
                   new Fallback(DECEMBER_26, PersonEvent.PersonNamed.class)),
               Map.entry(

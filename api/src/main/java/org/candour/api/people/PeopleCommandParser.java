@@ -51,6 +51,11 @@ public final class PeopleCommandParser {
                   (json, framework, handsOver) ->
                       new InvitationCommand.DeclineAccount(
                           json.sequenceNumber("request"), handsOver)),
+              Map.entry(
+                  "change-account",
+                  (json, framework, handsOver) ->
+                      new InvitationCommand.ChangeAccount(
+                          json.person("person"), json.text("address"), handsOver)),
               Map.entry("say-how-to-reach", (json, framework, handsOver) -> contactDetails(json)),
               Map.entry("appoint", (json, framework, handsOver) -> appoint(json, framework)),
               Map.entry("end-appointment", (json, framework, handsOver) -> end(json)),

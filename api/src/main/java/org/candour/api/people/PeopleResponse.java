@@ -83,13 +83,15 @@ public record PeopleResponse(
   }
 
   /**
-   * A person, identified by their token's {@code sub} claim, or by a provisional ID until they
-   * accept their invitation.
+   * A person, identified by the {@code sub} claim of their first account, or by a provisional ID
+   * until they accept their invitation.
    *
    * @param address their work email address, shown to users who manage people
    * @param telephone shown to those users and to the person themselves
    * @param cover who covers for them
    * @param invited their pending invitation, if any
+   * @param account the account that they have moved to, shown to users who manage people
+   * @param accountChange their pending link for a new account, shown to the same users
    */
   public record PersonResponse(
       String person,
@@ -98,6 +100,8 @@ public record PeopleResponse(
       Optional<String> telephone,
       Optional<Cover> cover,
       Optional<Invitation> invited,
+      Optional<String> account,
+      Optional<AccountChange> accountChange,
       List<AppointmentResponse> appointments) {}
 
   /** A person providing cover between two dates, inclusive. */
@@ -123,6 +127,18 @@ public record PeopleResponse(
               .filter(request -> request.invited().equals(invitee.person()))
               .map(AccountToConfirm::of)
               .toList());
+    }
+  }
+
+  /**
+   * A pending link that moves a person to a new account.
+   *
+   * @param id identifies it in {@code invite-again} and {@code withdraw-invitation}
+   */
+  public record AccountChange(String id, Optional<String> address, Invitation invitation) {
+    static AccountChange of(InvitedPerson link, Roster roster) {
+      return new AccountChange(
+          link.person().value(), roster.address(link.person()), Invitation.of(link, roster));
     }
   }
 
@@ -225,6 +241,13 @@ public record PeopleResponse(
                   .invitation(person)
                   .filter(invitedPerson -> view.manages() && invitedPerson.isPending())
                   .map(invitee -> Invitation.of(invitee, view.roster())),
+              Optional.ofNullable(view.roster().accounts().byPerson().get(person))
+                  .filter(account -> view.manages())
+                  .map(PersonId::value),
+              view.roster()
+                  .accountChange(person)
+                  .filter(link -> view.manages())
+                  .map(link -> AccountChange.of(link, view.roster())),
               view.roster().held().stream()
                   .filter(h -> !h.withdrawn() && h.appointment().person().equals(person))
                   .map(h -> appointment(view, h))

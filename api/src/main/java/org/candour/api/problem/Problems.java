@@ -24,6 +24,14 @@ public final class Problems {
             + " was not issued for this service.");
   }
 
+  /** The problem for a valid token that does not show multi-factor authentication. */
+  public static Problem secondFactorRequired() {
+    return Problem.of(
+        ProblemType.NOT_SIGNED_IN,
+        "This service requires multi-factor authentication, and the token does not show it. Sign in"
+            + " with a second factor, or use the token of a service account.");
+  }
+
   /** Maps the status of an error raised before a resource was reached. */
   static Problem forStatus(int status) {
     return switch (status) {

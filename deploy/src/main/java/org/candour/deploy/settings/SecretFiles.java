@@ -18,8 +18,10 @@ final class SecretFiles {
           "candour.db.owner.password",
           "candour.db.password",
           "candour.files.store.secret",
+          "candour.keycloak.secret",
           "candour.mail.oauth.secret",
           "candour.mail.password",
+          "candour.organisation.secret",
           "candour.programs.secret",
           "candour.sign-in.secret",
           "candour.token");

@@ -69,14 +69,24 @@ public final class SettingNames {
           "candour.session.warning",
           "candour.shutdown.delay",
           "candour.shutdown.timeout",
+          "candour.sign-in.account-page",
           "candour.sign-in.client",
           "candour.sign-in.fresh",
+          "candour.sign-in.mfa",
+          "candour.sign-in.mfa.providers",
+          "candour.sign-in.mfa.service-accounts",
           "candour.sign-in.secret",
           "candour.sign-in.secret.file");
 
   /** Settings for commands, and for MicroProfile JWT, which the application server reads itself. */
   private static final Set<String> OTHERS =
       Set.of(
+          "candour.keycloak.address",
+          "candour.keycloak.client",
+          "candour.keycloak.secret",
+          "candour.keycloak.secret.file",
+          "candour.organisation.secret",
+          "candour.organisation.secret.file",
           "candour.programs.secret",
           "candour.programs.secret.file",
           "candour.service",

@@ -5,15 +5,22 @@ import com.mysql.cj.jdbc.Driver;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.people.RecoveryService;
+import org.candour.application.request.ReferenceDataCache;
 import org.candour.config.cli.PolicyCommand;
+import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.ApplicationTools;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.signin.OrganisationTool;
+import org.candour.deploy.signin.RecoveryTool;
 import org.candour.domain.rule.SpellingSuggester;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.Schema;
+import org.candour.persistence.StandaloneStore;
 import org.candour.persistence.StartupCheck;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
@@ -146,6 +153,29 @@ public final class ApplicationEntryPoint implements ApplicationTools {
   @Override
   public int runPolicyCommand(List<String> arguments, Map<String, String> service) {
     return PolicyCommand.run(List.copyOf(arguments), service, System.out);
+  }
+
+  @Override
+  public int recover(DatabaseLogin login, List<String> arguments, String publicUrl) {
+    try {
+      return StandaloneStore.use(
+          login.url(),
+          login.user(),
+          login.password(),
+          store -> {
+            RecoveryService recovery =
+                new RecoveryService(
+                    store, new ReferenceDataCache(new YamlPolicyTexts()), InstantSource.system());
+            return new RecoveryTool(recovery, publicUrl, System.out).run(List.copyOf(arguments));
+          });
+    } catch (SQLException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public int addOrganisation(List<String> arguments, Map<String, String> settings) {
+    return OrganisationTool.run(List.copyOf(arguments), Map.copyOf(settings), System.out);
   }
 
   @Override

@@ -76,6 +76,7 @@ final class CanaryRoutes {
           Map.entry("/people/retention", "who={person}"),
           Map.entry("/people/person", "who={person}"),
           Map.entry("/people/appoint", "who={person}"),
+          Map.entry("/people/account", "who={person}"),
           Map.entry("/people/reach", "who={person}"),
           Map.entry("/comparison", "with=1"));
 

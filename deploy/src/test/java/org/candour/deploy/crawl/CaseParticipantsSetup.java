@@ -52,7 +52,13 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
         meeting + "/entries",
         "{'do': 'invite', 'item': '" + item + "', 'person': '" + robin + "'}");
     for (String form :
-        List.of("invite", "end-invitation", "name-person", "appoint", "say-how-to-reach")) {
+        List.of(
+            "invite",
+            "end-invitation",
+            "name-person",
+            "appoint",
+            "say-how-to-reach",
+            "change-account")) {
       all.put(form + ":person", robin);
     }
     all.put("who", robin);

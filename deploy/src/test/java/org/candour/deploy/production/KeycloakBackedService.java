@@ -1,5 +1,11 @@
 package org.candour.deploy.production;
 
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -8,6 +14,7 @@ import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.candour.deploy.browser.Chromium;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -24,6 +31,8 @@ final class KeycloakBackedService implements AutoCloseable {
   static final String ANN = "8f14e45f-ceea-4f6a-9c1d-2b7a5d3c9e10";
   static final String BOB = "c9f0f895-fb98-4ab9-9fc1-6c2b1d0e7a21";
 
+  private final GreenMail mail =
+      new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
   private final KeycloakServer signIn;
   private final ExternalDatabaseFixture database;
   private final RunningService running;
@@ -32,12 +41,15 @@ final class KeycloakBackedService implements AutoCloseable {
   private KeycloakBackedService() throws Exception {
     int port = RunningService.freePort();
     URI address = URI.create("http://127.0.0.1:" + port);
-    signIn = KeycloakServer.begin(address);
+    mail.start();
+    signIn = KeycloakServer.begin(address, mail.getSmtp().getPort());
     database = ExternalDatabaseFixture.start();
     Map<String, String> settings = new HashMap<>(database.settings());
     settings.put("MP_JWT_VERIFY_ISSUER", signIn.issuer());
     settings.put("MP_JWT_VERIFY_PUBLICKEY_LOCATION", signIn.keys());
     settings.put("CANDOUR_SIGN_IN_CLIENT", "candour-pages");
+    settings.put("CANDOUR_SIGN_IN_MFA", "true");
+    settings.put("CANDOUR_SIGN_IN_MFA_PROVIDERS", "another, police");
     settings.put("CANDOUR_SIGN_IN_SECRET", KeycloakServer.PAGES_SECRET);
     settings.put("CANDOUR_ADDRESS_PUBLIC", address.toString());
     settings.put("CANDOUR_PARTNERSHIPS", PARTNERSHIP);
@@ -64,6 +76,28 @@ final class KeycloakBackedService implements AutoCloseable {
 
   KeycloakServer signIn() {
     return signIn;
+  }
+
+  /** Returns the link in the last email that Keycloak sent to this address. */
+  String linkSentTo(String address) {
+    String last =
+        mail.findReceivedMessages(user -> user.getEmail().equals(address), message -> true)
+            .map(KeycloakBackedService::plainText)
+            .reduce((earlier, later) -> later)
+            .orElseThrow();
+    return Pattern.compile("http://\\S+").matcher(last).results().findFirst().orElseThrow().group();
+  }
+
+  private static String plainText(MimeMessage message) {
+    try {
+      return (String) ((Multipart) message.getContent()).getBodyPart(0).getContent();
+    } catch (IOException | MessagingException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  String log() {
+    return running.log();
   }
 
   Chromium chromium() {
@@ -93,6 +127,7 @@ final class KeycloakBackedService implements AutoCloseable {
     running.close();
     database.close();
     signIn.close();
+    mail.stop();
   }
 
   /** Injects the service into the tests that request it. */

@@ -90,9 +90,15 @@ class KeycloakIT {
   }
 
   private static void enterCredentials(Page page, String name) {
+    enterPassword(page, name);
+    page.locator("#otp").fill(AuthenticatorApp.OF_TEST_USERS.code());
+    page.locator("#kc-login").click();
+  }
+
+  private static void enterPassword(Page page, String name) {
     page.locator("#password").waitFor();
     if (page.locator("#username").isVisible()) {
-      page.locator("#username").fill(name);
+      page.locator("#username").fill(name + "@example.org");
     }
     page.locator("#password").fill(WORDS);
     page.locator("#kc-login").click();
@@ -237,12 +243,13 @@ class KeycloakIT {
 
     /** Returns the URL that Keycloak redirects the user to, without following it. */
     private String redirectTarget(Page page, String name) throws Exception {
-      String form = page.locator("#kc-form-login").getAttribute("action");
+      enterPassword(page, name);
+      String form = page.locator("#kc-otp-login-form").getAttribute("action");
       String cookies =
           page.context().cookies().stream()
               .map(c -> c.name + "=" + c.value)
               .collect(Collectors.joining("; "));
-      String credentials = "username=" + name + "&password=" + WORDS.replace(' ', '+');
+      String credentials = "otp=" + AuthenticatorApp.OF_TEST_USERS.code();
       return HttpClient.newHttpClient()
           .send(
               HttpRequest.newBuilder(URI.create(form))

@@ -30,6 +30,7 @@ final class KeycloakServer implements AutoCloseable {
   static final String PAGES_SECRET = "a secret for the pages of this test";
   static final String PROGRAMS_SECRET = "a secret for the programs of this test";
   private static final String ADMIN = "administrator";
+  private static final String ADMIN_CLIENT = "set-up";
   private static final Duration PATIENCE = Duration.ofMinutes(15);
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -38,7 +39,7 @@ final class KeycloakServer implements AutoCloseable {
   private final Path said;
   private final Process process;
 
-  private KeycloakServer(URI service) {
+  private KeycloakServer(URI service, int mailPort) {
     try {
       said = Files.createDirectories(Path.of("target/it")).resolve("sign-in-server.txt");
       ProcessBuilder command =
@@ -54,6 +55,20 @@ final class KeycloakServer implements AutoCloseable {
                   "JAVA_OPTS_APPEND", "-XX:TieredStopAtLevel=1",
                   "KC_BOOTSTRAP_ADMIN_USERNAME", ADMIN,
                   "KC_BOOTSTRAP_ADMIN_PASSWORD", ADMIN));
+      command
+          .environment()
+          .putAll(
+              Map.of(
+                  "KC_BOOTSTRAP_ADMIN_CLIENT_ID",
+                  ADMIN_CLIENT,
+                  "KC_BOOTSTRAP_ADMIN_CLIENT_SECRET",
+                  ADMIN,
+                  "SIGN_IN_MAIL_HOST",
+                  "127.0.0.1",
+                  "SIGN_IN_MAIL_PORT",
+                  Integer.toString(mailPort),
+                  "SIGN_IN_MAIL_STARTTLS",
+                  "false"));
       process = command.redirectErrorStream(true).redirectOutput(said.toFile()).start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -61,8 +76,8 @@ final class KeycloakServer implements AutoCloseable {
   }
 
   /** Starts Keycloak asynchronously; {@link #await} waits until it is ready. */
-  static KeycloakServer begin(URI service) {
-    return new KeycloakServer(service);
+  static KeycloakServer begin(URI service, int mailPort) {
+    return new KeycloakServer(service, mailPort);
   }
 
   KeycloakServer await() {
@@ -73,11 +88,52 @@ final class KeycloakServer implements AutoCloseable {
       }
       pause();
     }
+    // The tests sign in faster than an authenticator app changes its code.
+    admin(
+        "PUT",
+        "",
+        "{\"otpPolicyCodeReusable\":true,\"otpPolicyType\":\"totp\",\"otpPolicyAlgorithm\":\"HmacSHA1\","
+            + "\"otpPolicyDigits\":6,\"otpPolicyPeriod\":30,\"otpPolicyLookAheadWindow\":1}");
     return this;
   }
 
   String issuer() {
-    return "http://127.0.0.1:" + port + "/realms/candour";
+    return issuer("candour");
+  }
+
+  /** Uses a host name, because passkeys do not work with an IP address. */
+  String issuer(String realm) {
+    return "http://localhost:" + port + "/realms/" + realm;
+  }
+
+  /** Returns the settings with which {@code add-organisation} reaches this server. */
+  Map<String, String> adminSettings() {
+    return Map.of(
+        "MP_JWT_VERIFY_ISSUER",
+        issuer(),
+        "CANDOUR_KEYCLOAK_CLIENT",
+        ADMIN_CLIENT,
+        "CANDOUR_KEYCLOAK_SECRET",
+        ADMIN);
+  }
+
+  /** Returns a person's access token, from a public client that allows the password grant. */
+  String personsToken(String client, String username, String password, String code) {
+    return form(
+            endpoint("token"),
+            Map.of(
+                "grant_type",
+                "password",
+                "client_id",
+                client,
+                "username",
+                username,
+                "password",
+                password,
+                "otp",
+                code))
+        .path("access_token")
+        .asText();
   }
 
   String keys() {
@@ -99,8 +155,13 @@ final class KeycloakServer implements AutoCloseable {
         .asText();
   }
 
-  /** Calls Keycloak's admin REST API. */
+  /** Calls Keycloak's admin REST API for the bundled realm. */
   JsonNode admin(String method, String path, String body) {
+    return realms(method, "/candour" + path, body);
+  }
+
+  /** Calls Keycloak's admin REST API for any realm. */
+  JsonNode realms(String method, String path, String body) {
     JsonNode token =
         form(
             "http://127.0.0.1:" + port + "/realms/master/protocol/openid-connect/token",
@@ -114,8 +175,7 @@ final class KeycloakServer implements AutoCloseable {
                 "password",
                 ADMIN));
     return send(
-        HttpRequest.newBuilder(
-                URI.create("http://127.0.0.1:" + port + "/admin/realms/candour" + path))
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/admin/realms" + path))
             .header("Authorization", "Bearer " + token.path("access_token").asText())
             .header("Content-Type", "application/json")
             .method(

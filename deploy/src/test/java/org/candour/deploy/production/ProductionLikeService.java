@@ -1,5 +1,6 @@
 package org.candour.deploy.production;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -82,6 +83,11 @@ final class ProductionLikeService implements AutoCloseable {
 
   String log() {
     return running.log();
+  }
+
+  /** Runs a command with the service's settings. */
+  CommandRun run(String... arguments) throws IOException, InterruptedException {
+    return CommandRun.of(home, settings(), arguments);
   }
 
   String operatorsToken() throws GeneralSecurityException {

@@ -92,6 +92,10 @@ public class InvitationLinkService {
         "The business unit did not confirm your account, so you do not have access.",
         "If the invitation was meant for you, use the new link and sign in with the account for the"
             + " invited email address, or contact the business unit."),
+    /** The signed-in account is the one that the link replaces. */
+    CURRENT_ACCOUNT(
+        "This link moves you to a new account, but you are signed in with your current one.",
+        "Sign out, then open the link again and sign in with your new account. It still works."),
     /** The signed-in user may not use the link; the reasons say why. */
     REFUSED("", ""),
     /** The link does not exist or has been superseded. */
@@ -126,6 +130,7 @@ public class InvitationLinkService {
    * @param first whether the invitee is the first administrator
    * @param needsConfirmation whether the signed-in account would have to wait for the business unit
    * @param reasons why the link cannot be used, with remedies
+   * @param changesAccount whether it moves an existing person to a new account
    */
   public record InvitationDetails(
       Standing status,
@@ -133,9 +138,21 @@ public class InvitationLinkService {
       String name,
       boolean first,
       boolean needsConfirmation,
-      List<Reason> reasons) {
+      List<Reason> reasons,
+      boolean changesAccount) {
     public InvitationDetails {
       reasons = List.copyOf(reasons);
+    }
+
+    /** Creates the details of a link that does not change an account. */
+    public InvitationDetails(
+        Standing status,
+        String partnership,
+        String name,
+        boolean first,
+        boolean needsConfirmation,
+        List<Reason> reasons) {
+      this(status, partnership, name, first, needsConfirmation, reasons, false);
     }
 
     /** Creates the result for an unusable link. */
@@ -209,7 +226,8 @@ public class InvitationLinkService {
             found.name(),
             false,
             found.needsConfirmation(),
-            List.of())
+            List.of(),
+            found.changesAccount())
         : InvitationDetails.unusable(Standing.valueOf(found.status().name()));
   }
 

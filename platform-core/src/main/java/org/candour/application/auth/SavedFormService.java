@@ -19,6 +19,7 @@ import org.candour.application.crypto.Secret;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.PersonAccounts;
 import org.candour.proof.ByteString;
 
 /**
@@ -96,15 +97,16 @@ public class SavedFormService {
   public Optional<String> save(
       Purpose purpose,
       PartnershipId partnership,
-      PersonId person,
+      PersonId account,
       Secret browser,
       Content content) {
     Instant now = now();
     String id =
         (purpose.idPrefix + UUID.randomUUID().toString().replace("-", "")).substring(0, ID_LENGTH);
-    ByteString sealed = cipher(partnership, person, browser, id).encrypt(serialise(content));
+    ByteString sealed = cipher(partnership, account, browser, id).encrypt(serialise(content));
     return store.inTransactionWithRetry(
         tx -> {
+          PersonId person = owner(tx, partnership, account);
           if (tx.appointments().of(partnership, person).isEmpty()) {
             return Optional.empty();
           }
@@ -158,9 +160,10 @@ public class SavedFormService {
    * Deletes a form that was resumed or discarded. Deleting a refused form also deletes the other
    * refused ones, which were earlier attempts.
    */
-  public void drop(PartnershipId partnership, PersonId person, String id) {
+  public void drop(PartnershipId partnership, PersonId account, String id) {
     store.inTransactionWithRetry(
         tx -> {
+          PersonId person = owner(tx, partnership, account);
           if (Purpose.of(id) == Purpose.GIVEN_BACK) {
             tx.repository(SavedFormRepository.class).of(partnership, person, now()).stream()
                 .map(SavedFormRow::id)
@@ -181,14 +184,17 @@ public class SavedFormService {
   private Stream<SavedForm> read(
       Store.Tx tx,
       PartnershipId partnership,
-      PersonId person,
+      PersonId account,
       Secret browser,
       Predicate<String> ids) {
-    return tx.repository(SavedFormRepository.class).of(partnership, person, now()).stream()
+    return tx
+        .repository(SavedFormRepository.class)
+        .of(partnership, owner(tx, partnership, account), now())
+        .stream()
         .filter(row -> ids.test(row.id()))
         .flatMap(
             row ->
-                cipher(partnership, person, browser, row.id()).decrypt(row.sealed()).stream()
+                cipher(partnership, account, browser, row.id()).decrypt(row.sealed()).stream()
                     .map(SavedFormService::deserialise)
                     .map(
                         c ->
@@ -200,6 +206,11 @@ public class SavedFormService {
                                 c.address(),
                                 c.title(),
                                 c.fields())));
+  }
+
+  /** A form is stored under the person, and encrypted for the account that submitted it. */
+  private static PersonId owner(Store.Tx tx, PartnershipId partnership, PersonId account) {
+    return new PersonAccounts(tx.appointments().accounts(partnership)).personOf(account);
   }
 
   private static AesGcmCipher cipher(

@@ -52,4 +52,14 @@ public sealed interface InvitationCommand extends PeopleCommand {
   @Stored("DeclineAccount")
   @CommandLabel("Decline an account for an invitation")
   record DeclineAccount(long request, boolean handOver) implements InvitationCommand {}
+
+  /**
+   * Issues a link with which a person moves to a new account, in place of any that is pending.
+   *
+   * @param address the email address of the new account
+   */
+  @Stored("ChangeAccount")
+  @CommandLabel("Move a person to a new account")
+  record ChangeAccount(PersonId person, String address, boolean handOver)
+      implements InvitationCommand {}
 }

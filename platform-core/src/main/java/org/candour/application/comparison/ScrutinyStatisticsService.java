@@ -101,7 +101,8 @@ public class ScrutinyStatisticsService {
             partnership ->
                 casework
                     .partnerships()
-                    .caller(new TenantUser(new PartnershipId(partnership), person))
+                    .caller(
+                        casework.partnerships().signedIn(new PartnershipId(partnership), person))
                     .stream())
         .filter(Caller::scrutineer)
         .toList();

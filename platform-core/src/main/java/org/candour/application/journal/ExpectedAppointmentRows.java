@@ -9,8 +9,10 @@ import org.candour.application.store.AppointmentRow;
 import org.candour.application.store.StoredEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
 import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.Roster;
 
 /**
  * Derives the appointment rows from a partnership's journal, so that the projection can be
@@ -22,14 +24,21 @@ public final class ExpectedAppointmentRows {
   /** Returns the rows by id. Personal values are neither needed nor read. */
   public static Map<String, AppointmentRow> of(
       PartnershipId partnership, List<StoredEntry> journal) {
-    return Engine.roster(
-            JournalReader.read(
-                JournalSubject.ofPartnership(partnership.value()), journal, List.of()),
-            Instant.MAX)
-        .held()
-        .stream()
+    return roster(partnership, journal).held().stream()
         .filter(status -> !status.awaitsAcceptance())
         .collect(Collectors.toMap(AppointmentStatus::id, AppointmentRowMapper::row, (a, b) -> b));
+  }
+
+  /** Returns the account of each person who has moved to a new one. */
+  public static Map<PersonId, PersonId> accounts(
+      PartnershipId partnership, List<StoredEntry> journal) {
+    return roster(partnership, journal).accounts().byPerson();
+  }
+
+  private static Roster roster(PartnershipId partnership, List<StoredEntry> journal) {
+    return Engine.roster(
+        JournalReader.read(JournalSubject.ofPartnership(partnership.value()), journal, List.of()),
+        Instant.MAX);
   }
 
   /** Describes a row, for reporting a mismatch. */

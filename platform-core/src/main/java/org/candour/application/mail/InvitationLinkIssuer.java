@@ -70,6 +70,11 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
         .map(invitedPerson -> issue(invitedPerson, ""));
   }
 
+  /** Returns whether the row's link moves an existing person to a new account. */
+  boolean changesAccount(OutboxRow row) {
+    return invited(row.person()).flatMap(InvitedPerson::moves).isPresent();
+  }
+
   private Optional<InvitedPerson> invited(PersonId person) {
     PartnershipData.Journal journal =
         context

@@ -54,7 +54,13 @@ record MailComposer(MailEnqueuer context) {
     List<MailItem> items =
         meeting
             .map(MeetingMailText::invitation)
-            .or(() -> joinLink.map(link -> accountSetup(link, framework, sender)))
+            .or(
+                () ->
+                    joinLink.map(
+                        link ->
+                            new InvitationLinkIssuer(context).changesAccount(first)
+                                ? accountChange(link, framework, sender)
+                                : accountSetup(link, framework, sender)))
             .map(List::of)
             .orElseGet(() -> items(rows, sender));
     if (items.isEmpty()) {
@@ -149,5 +155,19 @@ record MailComposer(MailEnqueuer context) {
             "Set up your account by " + MailDates.full(LondonTime.dayOf(link.until()))),
         "Sign in with the work account for this email address. The link works once.",
         "If you are not the right person, please " + sender.contactPhrase() + ".");
+  }
+
+  private static MailItem accountChange(
+      IssuedInvitationLink link, Framework framework, MailSender sender) {
+    return MailItem.of(
+        MailKind.INVITED,
+        "Move to your new account with " + framework.name(),
+        "Use this link to move your roles and records in Candour to a new account. Your previous account will then lose its access to "
+            + framework.name()
+            + ".",
+        MailItem.Link.to(
+            "Move to your new account by " + MailDates.full(LondonTime.dayOf(link.until()))),
+        "Sign in with the new account for this email address. The link works once.",
+        "If you did not ask for this, please " + sender.contactPhrase() + ".");
   }
 }

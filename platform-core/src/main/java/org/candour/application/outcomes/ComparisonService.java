@@ -52,11 +52,7 @@ public record ComparisonService(QueryRunner queries) {
   }
 
   private List<TenantUser> partnerships(PersonId person) {
-    return queries
-        .store()
-        .inTransactionWithRetry(tx -> tx.appointments().partnershipsOf(person))
-        .stream()
-        .map(partnership -> new TenantUser(partnership, person))
+    return queries.signedIn(person).stream()
         .filter(user -> queries.resolveCaller(user).filter(Caller::scrutinises).isPresent())
         .toList();
   }

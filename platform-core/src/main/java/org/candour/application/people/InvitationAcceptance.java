@@ -17,7 +17,6 @@ import org.candour.application.store.admin.PersonLinkRow;
 import org.candour.application.store.admin.ProvisioningRepository;
 import org.candour.domain.body.Actor;
 import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -56,7 +55,9 @@ public record InvitationAcceptance(CommandRunner runner) {
     /** The signed-in account has used it and is waiting for the business unit. */
     WAITING,
     /** The business unit declined the signed-in account. */
-    DECLINED
+    DECLINED,
+    /** The signed-in account is the one that the link replaces. */
+    CURRENT_ACCOUNT
   }
 
   /**
@@ -64,8 +65,9 @@ public record InvitationAcceptance(CommandRunner runner) {
    *
    * @param partnership the name of the partnership
    * @param name the name of the invited person
-   * @param account the account that accepted it
+   * @param account the current account of the person who accepted it
    * @param needsConfirmation whether the signed-in account would have to wait for the business unit
+   * @param changesAccount whether it moves an existing person to a new account
    */
   public record Found(
       PersonId invited,
@@ -73,7 +75,8 @@ public record InvitationAcceptance(CommandRunner runner) {
       String partnership,
       String name,
       Optional<PersonId> account,
-      boolean needsConfirmation) {}
+      boolean needsConfirmation,
+      boolean changesAccount) {}
 
   /** Looks up a link. Empty if it does not exist or the partnership is closed. */
   public Optional<Found> find(PartnershipId partnership, Secret secret) {
@@ -122,8 +125,9 @@ public record InvitationAcceptance(CommandRunner runner) {
         Optional.ofNullable(roster.names().get(invitedPerson.person()))
             .map(PartnershipJournal::displayName)
             .orElse(""),
-        invitedPerson.account(),
-        false);
+        invitedPerson.account().map(roster.accounts()::accountOf),
+        false,
+        invitedPerson.moves().isPresent());
   }
 
   /**
@@ -136,15 +140,31 @@ public record InvitationAcceptance(CommandRunner runner) {
     boolean open = link.status() == LinkStatus.OPEN;
     boolean accepted = link.account().equals(Optional.of(account));
     Optional<Status> request =
-        roster.accountRequest(link.invited(), account).map(AccountRequest::status);
+        roster
+            .accountRequest(link.invited(), claimant(link, roster, account))
+            .map(AccountRequest::status);
     LinkStatus standing = link.status();
-    if (request.equals(Optional.of(Status.PENDING)) && !(open && matches)) {
+    Optional<PersonId> replaced = roster.movedBy(link.invited()).map(roster.accounts()::accountOf);
+    if (open && replaced.equals(Optional.of(account))) {
+      standing = LinkStatus.CURRENT_ACCOUNT;
+    } else if (request.equals(Optional.of(Status.PENDING)) && !(open && matches)) {
       standing = LinkStatus.WAITING;
     } else if (request.equals(Optional.of(Status.DECLINED)) && !open && !accepted) {
       standing = LinkStatus.DECLINED;
     }
     return new Found(
-        link.invited(), standing, link.partnership(), link.name(), link.account(), !matches);
+        link.invited(),
+        standing,
+        link.partnership(),
+        link.name(),
+        link.account(),
+        !matches,
+        link.changesAccount());
+  }
+
+  /** An account that a person has moved to accepts further invitations as that person. */
+  private static PersonId claimant(Found link, Roster roster, PersonId account) {
+    return link.changesAccount() ? account : roster.accounts().personOf(account);
   }
 
   private static LinkStatus status(PersonLinkRow link, InvitedPerson invitedPerson, Instant now) {
@@ -204,9 +224,9 @@ public record InvitationAcceptance(CommandRunner runner) {
     if (link.status() == LinkStatus.WAITING) {
       return link;
     }
-    PersonId account = user.person();
+    PersonId account = claimant(link, journal.roster(), user.person());
     if (!link.needsConfirmation()) {
-      append(journal, new InvitationAccepted(link.invited(), account), account);
+      append(journal, journal.acceptance(link.invited(), account), account);
       return link;
     }
     PartnershipData.Journal after =
@@ -215,7 +235,7 @@ public record InvitationAcceptance(CommandRunner runner) {
     new AccountRequestNotifier(
             new MailEnqueuer(journal.p(), journal.tx(), journal.data(), journal.now()))
         .requested(roster.accountRequest(link.invited(), account).orElseThrow());
-    return forAccount(link, roster, account, profile);
+    return forAccount(link, roster, user.person(), profile);
   }
 
   private static PartnershipData.Journal append(

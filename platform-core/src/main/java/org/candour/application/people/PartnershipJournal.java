@@ -26,6 +26,8 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.InvitationEvent.AccountChangeStarted;
+import org.candour.domain.journal.InvitationEvent.AccountChanged;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmed;
 import org.candour.domain.journal.InvitationEvent.AccountDeclined;
 import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
@@ -157,7 +159,12 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   private static PersonRow row(Roster roster, PersonId person, Value name) {
     ContactDetails details = roster.contactDetails(person);
     return new PersonRow(
-        person, displayName(name), roster.address(person), details.telephone(), details.cover());
+        person,
+        displayName(name),
+        roster.address(person),
+        details.telephone(),
+        details.cover(),
+        Optional.ofNullable(roster.accounts().byPerson().get(person)));
   }
 
   /**
@@ -174,7 +181,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
       return decision(
           new AccountConfirmed(confirm.request()),
           confirm.request(),
-          request -> new InvitationAccepted(request.invited(), request.account()));
+          request -> acceptance(request.invited(), request.account()));
     }
     if (command instanceof InvitationCommand.DeclineAccount decline) {
       return decision(
@@ -182,9 +189,34 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
           decline.request(),
           request -> new PersonInvited(request.invited()));
     }
+    if (command instanceof InvitationCommand.ChangeAccount change) {
+      return accountChange(change);
+    }
     return command instanceof InvitationCommand.InvitePerson invitePerson
         ? invited(invitePerson)
         : List.of(toEvent(command));
+  }
+
+  /** Returns the event by which an account takes up a link. */
+  JournalEvent acceptance(PersonId invited, PersonId account) {
+    return roster()
+        .movedBy(invited)
+        .<JournalEvent>map(person -> new AccountChanged(invited, person, account))
+        .orElseGet(() -> new InvitationAccepted(invited, account));
+  }
+
+  /** The new address is kept under a provisional id, so nothing changes until the link is used. */
+  private List<JournalEvent> accountChange(InvitationCommand.ChangeAccount change) {
+    Roster roster = roster();
+    PersonId invited = InvitedPerson.provisionalId(Ids.next(now));
+    String name = displayName(roster.names().getOrDefault(change.person(), new Value.Erased()));
+    List<JournalEvent> all = new ArrayList<>();
+    roster
+        .accountChange(change.person())
+        .ifPresent(pending -> all.add(new InvitationWithdrawn(pending.person())));
+    all.add(named(new PersonCommand.NamePerson(invited, name, Optional.of(change.address()))));
+    all.add(new AccountChangeStarted(invited, change.person()));
+    return all;
   }
 
   /** A decision on an account and its effect. Without a pending request the engine refuses it. */

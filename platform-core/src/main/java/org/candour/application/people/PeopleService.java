@@ -24,9 +24,11 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.Roster;
+import org.candour.engine.people.WorkEmailAddress;
 
 /** Commands and queries on a partnership's people and appointments. */
 public record PeopleService(CommandRunner runner, QueryRunner queries) {
@@ -86,6 +88,9 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
           if (command instanceof InvitationCommand.ConfirmAccount confirm) {
             notifyConfirmed(context, view.roster(), confirm.request());
           }
+          if (command instanceof InvitationCommand.ChangeAccount change) {
+            notifyChangeStarted(context, view.roster(), change.person());
+          }
           return new CommandRunner.Written<>(
               deliverInvitation(context, view, command).map(view::withLink).orElse(view), "people");
         },
@@ -115,8 +120,22 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   private static void notifyConfirmed(CommandContext context, Roster roster, long place) {
     roster
         .accountRequest(place)
-        .filter(request -> roster.address(request.account()).isPresent())
-        .ifPresent(new AccountRequestNotifier(MailEnqueuer.of(context.request()))::confirmed);
+        .map(request -> roster.resolve(request.invited()))
+        .filter(person -> roster.address(person).isPresent())
+        .ifPresent(
+            person ->
+                new AccountRequestNotifier(MailEnqueuer.of(context.request()))
+                    .confirmed(person, place));
+  }
+
+  /** Warns the person at their current address, unless the link itself goes there. */
+  private static void notifyChangeStarted(CommandContext context, Roster roster, PersonId person) {
+    InvitedPerson change = roster.accountChange(person).orElseThrow();
+    String newAddress = roster.address(change.person()).orElseThrow();
+    if (roster.address(person).filter(old -> !WorkEmailAddress.same(old, newAddress)).isPresent()) {
+      new AccountRequestNotifier(MailEnqueuer.of(context.request()))
+          .changeStarted(person, change.place());
+    }
   }
 
   /** Emails the link to a new invitee, or returns it for the inviter to pass on. */
@@ -125,9 +144,11 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     boolean handsOver =
         (command instanceof InvitationCommand.InvitePerson first && first.handOver())
             || (command instanceof InvitationCommand.InviteAgain again && again.handOver())
+            || (command instanceof InvitationCommand.ChangeAccount change && change.handOver())
             || (command instanceof InvitationCommand.DeclineAccount decline && decline.handOver());
     if (!(command instanceof InvitationCommand.InvitePerson
         || command instanceof InvitationCommand.InviteAgain
+        || command instanceof InvitationCommand.ChangeAccount
         || command instanceof InvitationCommand.DeclineAccount)) {
       return Optional.empty();
     }

@@ -90,6 +90,11 @@ public record Caller(
 
   /** Resolves the user's current roles. Empty if they have none in the partnership. */
   static Optional<Caller> of(TenantUser user, PartnershipData data, Instant now) {
+    if (user.account()
+        .filter(account -> !account.equals(data.accounts().accountOf(user.person())))
+        .isPresent()) {
+      return Optional.empty();
+    }
     Authority authority = Authority.at(now, data.history(), data.appointments());
     List<Appointment> held = authority.appointments().heldBy(user.person(), authority.day());
     return authority

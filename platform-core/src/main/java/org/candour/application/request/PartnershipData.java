@@ -39,6 +39,7 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.PeopleFile;
+import org.candour.engine.people.PersonAccounts;
 import org.candour.proof.ByteString;
 
 /**
@@ -61,6 +62,7 @@ public final class PartnershipData {
   private final Map<PersonId, PersonRow> contactDetails;
   private final List<WebhookRow> callbacks;
   private final Directory directory;
+  private final PersonAccounts accounts;
   private final ReferenceDataCache referenceDataCache;
   private Optional<Map<String, String>> names;
 
@@ -86,6 +88,7 @@ public final class PartnershipData {
     this.contactDetails = data.reaches();
     this.callbacks = data.webhooks();
     this.directory = data.directory();
+    this.accounts = data.accounts();
     this.referenceDataCache = referenceDataCache;
     this.cache = referenceDataCache.recentJournals();
     this.versions = version -> referenceDataCache.calendar(data.region(), version);
@@ -94,6 +97,10 @@ public final class PartnershipData {
   /** Returns a new view that includes this transaction's changes to people and organisations. */
   PartnershipData reloaded(java.time.Instant now) {
     return new PartnershipData(p, tx, referenceDataCache, referenceDataCache.uncached(p, tx, now));
+  }
+
+  PersonAccounts accounts() {
+    return accounts;
   }
 
   /** Returns the named organisations. */

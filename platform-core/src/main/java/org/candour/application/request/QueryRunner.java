@@ -2,6 +2,7 @@ package org.candour.application.request;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.command.TenantUser;
@@ -9,6 +10,8 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.PersonAccounts;
 
 /**
  * Executes queries, each in one transaction, for a user with a role in the partnership.
@@ -21,6 +24,30 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
   /** Returns the current time on the application clock. */
   public Instant now() {
     return Clocks.now(clock);
+  }
+
+  /**
+   * Resolves a signed-in account to its user in a partnership. A known account costs no query: if
+   * it has been replaced since, {@link Caller} refuses it in the transaction that does the work.
+   */
+  public TenantUser signedIn(PartnershipId partnership, PersonId account) {
+    PersonId person =
+        cache
+            .lastKnownPerson(partnership, account)
+            .orElseGet(
+                () ->
+                    new PersonAccounts(
+                            store.inIdempotentTransaction(
+                                tx -> tx.appointments().accounts(partnership)))
+                        .personOf(account));
+    return new TenantUser(partnership, person, Optional.of(account));
+  }
+
+  /** Returns an account's user in each partnership where it may have a role. */
+  public List<TenantUser> signedIn(PersonId account) {
+    return store.inTransactionWithRetry(tx -> tx.appointments().partnershipsOf(account)).stream()
+        .map(partnership -> signedIn(partnership, account))
+        .toList();
   }
 
   /**

@@ -11,6 +11,7 @@ import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.people.Directory;
+import org.candour.engine.people.PersonAccounts;
 
 /**
  * The data shared by all cases of a partnership.
@@ -22,6 +23,7 @@ import org.candour.engine.people.Directory;
  * @param reaches the contact details of those with a telephone number or cover
  * @param webhooks the registered webhooks
  * @param directory the named organisations, which every version in the history also knows
+ * @param accounts the accounts that people have moved to
  */
 record ReferenceData(
     PartnershipRepository.Newest newest,
@@ -33,4 +35,5 @@ record ReferenceData(
     Set<PersonId> reached,
     Map<PersonId, PersonRow> reaches,
     List<WebhookRow> webhooks,
-    Directory directory) {}
+    Directory directory,
+    PersonAccounts accounts) {}

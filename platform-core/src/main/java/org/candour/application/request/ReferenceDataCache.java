@@ -27,10 +27,12 @@ import org.candour.domain.framework.Mergers;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.people.PersonAccounts;
 import org.candour.proof.ByteString;
 
 /**
@@ -113,7 +115,24 @@ public class ReferenceDataCache {
             .filter(personRow -> personRow.cover().isPresent() || personRow.telephone().isPresent())
             .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
         tx.repository(WebhookRepository.class).all(partnership),
-        directory);
+        directory,
+        accounts(people));
+  }
+
+  private static PersonAccounts accounts(List<PersonRow> people) {
+    return new PersonAccounts(
+        people.stream()
+            .filter(row -> row.account().isPresent())
+            .collect(Collectors.toMap(PersonRow::person, row -> row.account().orElseThrow())));
+  }
+
+  /** Returns the person whom an account belonged to at the last read, which may be out of date. */
+  Optional<PersonId> lastKnownPerson(PartnershipId partnership, PersonId account) {
+    return Optional.ofNullable(lastRead.get(partnership))
+        .flatMap(
+            data ->
+                Optional.of(data.accounts().personOf(account))
+                    .filter(person -> data.names().containsKey(person.value())));
   }
 
   private static Directory directory(PartnershipId partnership, Store.Tx tx) {

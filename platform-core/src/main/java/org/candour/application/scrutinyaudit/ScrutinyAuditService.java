@@ -216,11 +216,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the partnerships that a person scrutinises today, the most urgent first. */
   public List<Workspace> workspaces(PersonId person) {
-    return queries
-        .store()
-        .inTransactionWithRetry(tx -> tx.appointments().partnershipsOf(person))
-        .stream()
-        .map(partnership -> new TenantUser(partnership, person))
+    return queries.signedIn(person).stream()
         .filter(user -> queries.resolveCaller(user).filter(Caller::scrutinises).isPresent())
         .flatMap(user -> workspace(user).stream())
         .sorted(

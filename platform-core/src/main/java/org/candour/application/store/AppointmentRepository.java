@@ -1,6 +1,7 @@
 package org.candour.application.store;
 
 import java.util.List;
+import java.util.Map;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
@@ -25,6 +26,9 @@ public interface AppointmentRepository {
    */
   boolean change(PartnershipId partnership, AppointmentRow appointment);
 
-  /** Returns the ids of the partnerships in which the person has or had a role. */
-  List<PartnershipId> partnershipsOf(PersonId person);
+  /** Returns the current account of each person who has moved to a new one. */
+  Map<PersonId, PersonId> accounts(PartnershipId partnership);
+
+  /** Returns the ids of the partnerships that gave this id a role, or moved a person to it. */
+  List<PartnershipId> partnershipsOf(PersonId account);
 }

@@ -10,13 +10,24 @@ import org.candour.domain.tenancy.PersonId;
  * @param address their work email address, if known
  * @param telephone their telephone number as entered, if known
  * @param cover who covers for them and for what period, which may already have ended
+ * @param account the account that they have moved to, if any
  */
 public record PersonRow(
     PersonId person,
     String name,
     Optional<String> address,
     Optional<String> telephone,
-    Optional<CoverPeriod> cover) {
+    Optional<CoverPeriod> cover,
+    Optional<PersonId> account) {
+  /** Creates a person who has not changed account. */
+  public PersonRow(
+      PersonId person,
+      String name,
+      Optional<String> address,
+      Optional<String> telephone,
+      Optional<CoverPeriod> cover) {
+    this(person, name, address, telephone, cover, Optional.empty());
+  }
 
   /** Creates a person without a telephone number or cover. */
   public PersonRow(PersonId person, String name, Optional<String> address) {

@@ -68,4 +68,19 @@ public sealed interface InvitationEvent extends JournalEvent {
    */
   @Stored("account-declined")
   record AccountDeclined(long request) implements InvitationEvent {}
+
+  /**
+   * A link was issued with which a person moves to a new account. It is an invitation with its own
+   * provisional id, so it is resent, withdrawn and confirmed like any other.
+   */
+  @Stored("account-change-started")
+  record AccountChangeStarted(PersonId invited, PersonId person) implements InvitationEvent {}
+
+  /**
+   * A person signs in to this partnership with another account from now on. They keep their id, and
+   * the invited address becomes their work address.
+   */
+  @Stored("account-changed")
+  record AccountChanged(PersonId invited, PersonId person, PersonId account)
+      implements InvitationEvent {}
 }

@@ -242,6 +242,8 @@ public final class Audiences {
                   InvitationEvent.AccountConfirmationRequested.class,
                   InvitationEvent.AccountConfirmed.class,
                   InvitationEvent.AccountDeclined.class,
+                  InvitationEvent.AccountChangeStarted.class,
+                  InvitationEvent.AccountChanged.class,
                   PersonEvent.HowToReach.class,
                   AppointmentEvent.Appointed.class,
                   AppointmentEvent.AppointmentEnded.class,

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.InvitationEvent.AccountChanged;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmed;
 import org.candour.domain.journal.InvitationEvent.AccountDeclined;
@@ -52,6 +53,8 @@ public record AccountRequest(
             declined.request(), (place, request) -> request.settle(Status.DECLINED));
       } else if (known.what() instanceof InvitationAccepted accepted) {
         lapse(requests, accepted.invited());
+      } else if (known.what() instanceof AccountChanged changed) {
+        lapse(requests, changed.invited());
       } else if (known.what() instanceof InvitationWithdrawn withdrawn) {
         lapse(requests, withdrawn.person());
       }

@@ -15,15 +15,17 @@ import org.candour.domain.time.LondonTime;
  * @param person the provisional id
  * @param place the sequence number of the latest invitation entry; only its link is valid
  * @param since when that invitation was made
- * @param account their account id, once they have accepted
+ * @param account their id in the partnership, once they have accepted
  * @param ended when they accepted, or when the invitation was withdrawn
+ * @param moves the existing person whom the link moves to a new account; empty for a newcomer
  */
 public record InvitedPerson(
     PersonId person,
     long place,
     Instant since,
     Optional<PersonId> account,
-    Optional<Instant> ended) {
+    Optional<Instant> ended,
+    Optional<PersonId> moves) {
   /** How long an invitation link is valid. */
   public static final Duration LINK = Duration.ofDays(7);
 
@@ -51,11 +53,11 @@ public record InvitedPerson(
   }
 
   InvitedPerson reissued(long entry, Instant at) {
-    return new InvitedPerson(person, entry, at, account, ended);
+    return new InvitedPerson(person, entry, at, account, ended, moves);
   }
 
   InvitedPerson ending(Optional<PersonId> as, Instant at) {
-    return new InvitedPerson(person, place, since, as, Optional.of(at));
+    return new InvitedPerson(person, place, since, as, Optional.of(at), moves);
   }
 
   /**

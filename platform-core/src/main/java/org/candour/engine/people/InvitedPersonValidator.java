@@ -5,6 +5,8 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
+import org.candour.domain.journal.InvitationEvent.AccountChangeStarted;
+import org.candour.domain.journal.InvitationEvent.AccountChanged;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmed;
 import org.candour.domain.journal.InvitationEvent.AccountDeclined;
@@ -28,14 +30,19 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   /** Validates the event if it is one of these, and returns whether it was. */
   boolean validateIfHandled(JournalEvent event) {
     if (event instanceof PersonInvited personInvited) {
-      result.addViolation(context.checkMayManagePeople());
+      requireAuthority(personInvited.person());
       requirePendingInvitation(personInvited.person());
-      validateAddress(personInvited.person());
+      validateAddress(personInvited.person(), roster().resolve(personInvited.person()));
+    } else if (event instanceof AccountChangeStarted started) {
+      changes().validateStart(started);
+      validateAddress(started.invited(), started.person());
+    } else if (event instanceof AccountChanged changed) {
+      validateAcceptance(changed.invited(), changed.account());
     } else if (event instanceof InvitationWithdrawn invitationWithdrawn) {
-      result.addViolation(context.checkMayManagePeople());
+      requireAuthority(invitationWithdrawn.person());
       requirePendingInvitation(invitationWithdrawn.person());
     } else if (event instanceof InvitationAccepted invitationAccepted) {
-      validateAcceptance(invitationAccepted);
+      validateAcceptance(invitationAccepted.invited(), invitationAccepted.person());
     } else if (event instanceof AccountConfirmationRequested request) {
       linkUsed(request.invited(), request.person());
     } else if (event instanceof AccountConfirmed confirmed) {
@@ -58,7 +65,24 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
         .orElseGet(
             () ->
                 InvitedPerson.isProvisional(person)
-                    && context.proposal().what().contains(new PersonInvited(person)));
+                    && context.proposal().what().stream()
+                        .anyMatch(event -> invites(event, person)));
+  }
+
+  private static boolean invites(JournalEvent event, PersonId invitee) {
+    return event.equals(new PersonInvited(invitee))
+        || (event instanceof AccountChangeStarted started && started.invited().equals(invitee));
+  }
+
+  private AccountChangeValidator changes() {
+    return new AccountChangeValidator(context, result);
+  }
+
+  private void requireAuthority(PersonId invitee) {
+    roster()
+        .movedBy(invitee)
+        .ifPresentOrElse(
+            changes()::requireAuthority, () -> result.addViolation(context.checkMayManagePeople()));
   }
 
   /** Returns the refusal if the id is not a valid account id. */
@@ -84,7 +108,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   }
 
   /** An email address identifies one person; a second invitation would create a duplicate. */
-  private void validateAddress(PersonId person) {
+  private void validateAddress(PersonId person, PersonId owner) {
     Optional<String> address = roster().address(person);
     if (address.isEmpty()) {
       result.addViolation(
@@ -93,7 +117,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
       return;
     }
     roster().people().stream()
-        .filter(other -> !other.equals(person))
+        .filter(other -> !other.equals(person) && !other.equals(owner))
         .filter(
             other ->
                 roster()
@@ -129,23 +153,23 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
                 : name + ", who has left, used this email address.")
         .withRemedy(
             holds
-                ? "If this is the same person, add the role on their page. If not, check"
-                    + " the address."
+                ? "If this is the same person, add the role or move them to a new account on"
+                    + " their page. If not, check the address."
                 : "If this is the same person, add the role on their page and they can"
                     + " sign in as before. If not, remove the address from their page first.");
   }
 
   /** An account accepts for itself, unless the business unit has just confirmed it. */
-  private void validateAcceptance(InvitationAccepted accepted) {
+  private void validateAcceptance(PersonId invitee, PersonId account) {
     boolean confirmed =
         roster()
-            .accountRequest(accepted.invited(), accepted.person())
+            .accountRequest(invitee, account)
             .filter(
                 request ->
                     context.proposal().what().contains(new AccountConfirmed(request.place())))
             .isPresent();
     if (!confirmed) {
-      linkUsed(accepted.invited(), accepted.person());
+      linkUsed(invitee, account);
     }
   }
 
@@ -155,6 +179,12 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
    * invitation that they made.
    */
   private void linkUsed(PersonId invitee, PersonId account) {
+    if (PersonAccounts.isReplaced(account)) {
+      result.addViolation(
+          Reason.authority("This account has been replaced by another in this partnership.")
+              .withRemedy("Sign in with your new account."));
+      return;
+    }
     result.addViolation(checkAccountId(account));
     if (!context.isCaller(account)) {
       result.addViolation(Reason.authority("You cannot accept an invitation for another person."));
@@ -166,7 +196,10 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
     } else if (!context.now().isBefore(invited.get().until())) {
       result.addViolation(Reason.integrity("invited", "This invitation has expired."));
     }
-    if (hasRole(account)) {
+    Optional<PersonId> moves = roster().movedBy(invitee);
+    if (moves.isPresent()) {
+      changes().requireAvailable(moves.get(), account);
+    } else if (hasRole(account)) {
       result.addViolation(
           Reason.integrity(PERSON, "You already have a role in this partnership.")
               .withRemedy(
@@ -182,7 +215,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
 
   /** The request, if it is pending and the caller may decide it. */
   private Optional<AccountRequest> decidable(long place) {
-    if (!context.isBusinessUnit()) {
+    if (!context.isBusinessUnit() && !isOwnRecovery(place)) {
       result.addViolation(
           Reason.authority("Only the business unit can confirm or decline an account.")
               .withRemedy("Ask the business unit to decide."));
@@ -200,13 +233,26 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
     return request;
   }
 
+  /** The service operator decides only on accounts that used a recovery link. */
+  private boolean isOwnRecovery(long place) {
+    return context.isRecovery()
+        && roster()
+            .accountRequest(place)
+            .filter(request -> madeInvitation(Recovery.ACTOR.person(), request.invited()))
+            .isPresent();
+  }
+
   /** The account may have been given a role while it waited, so the checks on it are repeated. */
   private void confirmable(AccountRequest request) {
-    if (isCallersOwn(request)) {
+    Optional<PersonId> moves = roster().movedBy(request.invited());
+    if (isCallersOwn(request) || moves.filter(context::isCaller).isPresent()) {
       result.addViolation(
           Reason.authority("You cannot confirm your own account, or one with your email address.")
               .withRemedy("Ask a colleague in the business unit to decide."));
-    } else if (hasRole(request.account())) {
+    } else if (moves.isPresent()) {
+      changes().requireAvailable(moves.get(), request.account());
+    } else if (hasRole(request.account())
+        || roster().accounts().movedTo(request.account()).isPresent()) {
       result.addViolation(
           Reason.integrity(REQUEST, "This account already has a role in the partnership.")
               .withRemedy(
@@ -245,7 +291,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   }
 
   private static boolean issuedByAcceptor(JournalEntry entry, PersonId invitee) {
-    return (entry.what() instanceof PersonInvited invited && invited.person().equals(invitee))
+    return invites(entry.what(), invitee)
         || (entry.what() instanceof Appointed made && made.person().equals(invitee));
   }
 

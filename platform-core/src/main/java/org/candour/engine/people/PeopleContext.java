@@ -111,11 +111,16 @@ record PeopleContext(
 
   /** The service's configuration may appoint only a partnership's first people. */
   private Optional<Reason> checkMayBootstrap() {
-    return hasBusinessUnit()
+    return hasBusinessUnit() && !isRecovery()
         ? Optional.of(
             Reason.authority("This partnership already has a business unit.")
                 .withRemedy("Ask the business unit to add other people."))
         : Optional.empty();
+  }
+
+  /** Returns whether the service operator is restoring the business unit's access. */
+  boolean isRecovery() {
+    return before.founding() && proposal.by().equals(Recovery.ACTOR);
   }
 
   /** Returns the validator for closure days. */

@@ -99,6 +99,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
 
   private void validatePerson(PersonNamed personNamed) {
     result.addViolation(context.checkMayManagePeople());
+    result.addViolation(
+        new AccountChangeValidator(context, result).checkIsOwnId(personNamed.person()));
     Value name = personNamed.answers().getOrDefault(PersonNamed.NAME, new Value.NotKnown()).open();
     if (!(name instanceof Value.Text text) || text.text().isBlank()) {
       result.addViolation(Reason.input(PersonNamed.NAME, "Enter the person’s name."));
@@ -120,6 +122,8 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
   private void validateAppointment(Appointed appointed) {
     result.addViolation(context.checkMayAppoint(appointed.holding()));
     result.addViolation(checkNotSelf(appointed.person()));
+    result.addViolation(
+        new AccountChangeValidator(context, result).checkIsOwnId(appointed.person()));
     Roster roster = context.roster();
     if (!roster.knows(appointed.person())) {
       result.addViolation(

@@ -16,6 +16,8 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.InvitationEvent.AccountChangeStarted;
+import org.candour.domain.journal.InvitationEvent.AccountChanged;
 import org.candour.domain.journal.InvitationEvent.InvitationAccepted;
 import org.candour.domain.journal.InvitationEvent.InvitationWithdrawn;
 import org.candour.domain.journal.InvitationEvent.PersonInvited;
@@ -36,6 +38,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param invited the invitees, by provisional id
  * @param held every appointment in the order made, including ended, withdrawn and reserved ones
  * @param accountRequests accounts that needed confirmation to accept an invitation, oldest first
+ * @param accounts the accounts that people have moved to
  */
 public record Roster(
     Map<PersonId, Value> names,
@@ -43,7 +46,8 @@ public record Roster(
     Map<PersonId, ContactDetails> reaches,
     Map<PersonId, InvitedPerson> invited,
     List<AppointmentStatus> held,
-    List<AccountRequest> accountRequests) {
+    List<AccountRequest> accountRequests,
+    PersonAccounts accounts) {
   public Roster {
     accountRequests = List.copyOf(accountRequests);
     names = Map.copyOf(names);
@@ -88,6 +92,7 @@ public record Roster(
     Map<PersonId, ContactDetails> reaches = new HashMap<>();
     Map<PersonId, InvitedPerson> invited = new HashMap<>();
     Map<String, AppointmentStatus> held = new LinkedHashMap<>();
+    Map<PersonId, PersonId> accounts = new HashMap<>();
     List<KnownEntry> entries = KnownEntry.upTo(asKnownAt, journal);
     for (KnownEntry known : entries) {
       if (!known.entry().effective()) {
@@ -113,6 +118,14 @@ public record Roster(
             known, invitationAccepted.invited(), Optional.of(invitationAccepted.person()), invited);
       } else if (known.what() instanceof PersonInvited personInvited) {
         invite(known, personInvited.person(), Optional.empty(), invited);
+      } else if (known.what() instanceof AccountChangeStarted started) {
+        invite(known, started.invited(), Optional.empty(), invited);
+      } else if (known.what() instanceof AccountChanged changed) {
+        accounts.put(changed.person(), changed.account());
+        accounts.remove(changed.person(), changed.person()); // back to their first account
+        Optional.ofNullable(addresses.remove(changed.invited()))
+            .ifPresent(address -> addresses.put(changed.person(), address));
+        invite(known, changed.invited(), Optional.of(changed.person()), invited);
       } else if (known.what() instanceof InvitationWithdrawn invitationWithdrawn) {
         addresses.remove(invitationWithdrawn.person());
         reaches.remove(invitationWithdrawn.person());
@@ -127,6 +140,7 @@ public record Roster(
             invitedPerson ->
                 invitedPerson
                     .account()
+                    .or(invitedPerson::moves)
                     .map(names::get)
                     .ifPresent(name -> names.put(invitedPerson.person(), name)));
     return new Roster(
@@ -137,7 +151,8 @@ public record Roster(
         held.values().stream()
             .flatMap(appointmentStatus -> resolveInvitation(appointmentStatus, invited).stream())
             .toList(),
-        AccountRequest.in(entries));
+        AccountRequest.in(entries),
+        new PersonAccounts(accounts));
   }
 
   private static void invite(
@@ -146,8 +161,12 @@ public record Roster(
       Optional<PersonId> account,
       Map<PersonId, InvitedPerson> invited) {
     Instant at = known.entry().metadata().recorded();
+    Optional<PersonId> moves =
+        known.what() instanceof AccountChangeStarted started
+            ? Optional.of(started.person())
+            : Optional.empty();
     InvitedPerson first =
-        new InvitedPerson(person, known.place(), at, Optional.empty(), Optional.empty());
+        new InvitedPerson(person, known.place(), at, Optional.empty(), Optional.empty(), moves);
     invited.merge(
         person,
         first,
@@ -215,8 +234,24 @@ public record Roster(
   /** Returns all people, each under one id. */
   public Set<PersonId> people() {
     return names.keySet().stream()
-        .filter(person -> invitation(person).map(InvitedPerson::isPending).orElse(true))
+        .filter(person -> invitation(person).map(Roster::isNewcomer).orElse(true))
         .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static boolean isNewcomer(InvitedPerson invitee) {
+    return invitee.isPending() && invitee.moves().isEmpty();
+  }
+
+  /** Returns the pending link that moves a person to a new account. */
+  public Optional<InvitedPerson> accountChange(PersonId person) {
+    return invited.values().stream()
+        .filter(invitee -> invitee.isPending() && invitee.moves().equals(Optional.of(person)))
+        .findFirst();
+  }
+
+  /** Returns the person whom the link with this provisional id moves to a new account. */
+  public Optional<PersonId> movedBy(PersonId invitee) {
+    return invitation(invitee).flatMap(InvitedPerson::moves);
   }
 
   /** Returns the invitation for a provisional id. */
@@ -242,11 +277,13 @@ public record Roster(
   }
 
   /**
-   * Resolves a provisional id to the account that accepted the invitation. Other ids are returned
-   * unchanged.
+   * Resolves a provisional id to the person who accepted the invitation, or whom it moves to a new
+   * account. Other ids are returned unchanged.
    */
   public PersonId resolve(PersonId person) {
-    return invitation(person).flatMap(InvitedPerson::account).orElse(person);
+    return movedBy(person)
+        .or(() -> invitation(person).flatMap(InvitedPerson::account))
+        .orElse(person);
   }
 
   /** Returns a person's contact details, which are empty if none were recorded. */

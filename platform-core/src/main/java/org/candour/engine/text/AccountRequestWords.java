@@ -3,6 +3,8 @@ package org.candour.engine.text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.domain.journal.InvitationEvent.AccountChangeStarted;
+import org.candour.domain.journal.InvitationEvent.AccountChanged;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmed;
 import org.candour.domain.journal.InvitationEvent.AccountDeclined;
@@ -12,7 +14,8 @@ import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.Roster;
 
 /**
- * Describes accounts that needed confirmation, for the People page and its history.
+ * Describes accounts that needed confirmation and changes of account, for the People page and its
+ * history.
  *
  * @param names by person
  */
@@ -44,11 +47,27 @@ public record AccountRequestWords(Roster roster, Map<String, String> names) {
     if (event instanceof AccountDeclined declined) {
       return Optional.of("Account declined" + forInvitee(declined.request()));
     }
+    if (event instanceof AccountChangeStarted started) {
+      return Optional.of("Link for a new account issued: " + nameOf(started.person()));
+    }
+    if (event instanceof AccountChanged changed) {
+      return Optional.of(nameOf(changed.person()) + " moved to a new account");
+    }
     return Optional.empty();
   }
 
   /** The text of a history entry; empty for entries of other kinds. */
   Optional<List<String>> details(JournalEvent event) {
+    if (event instanceof AccountChangeStarted) {
+      return Optional.of(List.of("Their current account works until the link is used."));
+    }
+    if (event instanceof AccountChanged changed) {
+      return Optional.of(
+          List.of(
+              "Their account ID is now "
+                  + changed.account()
+                  + ". Their previous account no longer has access."));
+    }
     if (event instanceof AccountConfirmationRequested request) {
       return Optional.of(
           List.of(

@@ -204,15 +204,19 @@ public record PartnershipEntryFormatter(
       says.add(
           name.words()
               + (InvitedPerson.isProvisional(personNamed.person())
-                  ? ", who was invited."
+                  ? roster.movedBy(personNamed.person()).isPresent()
+                      ? ", for a new account."
+                      : ", who was invited."
                   : ", account ID " + personNamed.person() + "."));
       Optional.ofNullable(personNamed.answers().get(PersonNamed.ADDRESS))
           .ifPresent(address -> says.add("Work email address: " + address.open().words() + "."));
       return says;
     }
-    if (event instanceof PersonInvited) {
+    if (event instanceof PersonInvited invited) {
       return List.of(
-          "The invitation link can be used once. They have no access until they accept it.");
+          roster.movedBy(invited.person()).isPresent()
+              ? "The link for their new account was replaced."
+              : "The invitation link can be used once. They have no access until they accept it.");
     }
     if (event instanceof InvitationAccepted invitationAccepted) {
       return List.of(

@@ -27,11 +27,6 @@ import org.jspecify.annotations.Nullable;
     query =
         "select r from JpaAppointment r where r.partnership = :p and r.person = :person"
             + " and r.withdrawn = false order by r.id")
-@NamedQuery(
-    name = "appointment.partnerships",
-    query =
-        "select distinct r.partnership from JpaAppointment r where r.person = :person"
-            + " and r.withdrawn = false order by r.partnership")
 public class JpaAppointment {
   @Id String partnership;
   @Id String id;

@@ -18,8 +18,8 @@ import org.candour.proof.AuditTrailSnapshot;
 import org.candour.proof.ByteString;
 
 /**
- * Reads a partnership's appointments from both the projection and the journal, as text for
- * comparison.
+ * Reads a partnership's appointments and changed accounts from both the projection and the journal,
+ * as text for comparison.
  */
 record SqlAppointmentAuditReader(Sql sql, PartnershipId p) {
 
@@ -37,11 +37,41 @@ record SqlAppointmentAuditReader(Sql sql, PartnershipId p) {
             SqlAppointmentAuditReader::stored,
             List.of(p.value(), Ids.ofPartnership(p)));
     return new AuditTrailSnapshot.Appointed(
-        ExpectedAppointmentRows.describe(listed),
+        describe(listed, listedAccounts()),
         journal.isEmpty()
             ? Optional.empty()
             : Optional.of(
-                ExpectedAppointmentRows.describe(ExpectedAppointmentRows.of(p, journal))));
+                describe(
+                    ExpectedAppointmentRows.of(p, journal),
+                    ExpectedAppointmentRows.accounts(p, journal))));
+  }
+
+  private static Map<String, String> describe(
+      Map<String, AppointmentRow> appointments, Map<PersonId, PersonId> accounts) {
+    Map<String, String> all = new HashMap<>(ExpectedAppointmentRows.describe(appointments));
+    accounts.forEach(
+        (person, account) ->
+            all.put("account of " + person, "the account “" + account + "” of “" + person + "”"));
+    return all;
+  }
+
+  /** The column is missing if the schema is still that of an earlier release. */
+  private Map<PersonId, PersonId> listedAccounts() {
+    Map<PersonId, PersonId> accounts = new HashMap<>();
+    List<String> column =
+        sql.query(
+            "select column_name from information_schema.columns where table_schema = database()"
+                + " and table_name = 'person' and column_name = 'account'",
+            row -> row.getString(1),
+            List.of());
+    if (!column.isEmpty()) {
+      sql.query(
+              "select person, account from person where partnership = ? and account is not null",
+              row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
+              List.of(p.value()))
+          .forEach(link -> accounts.put(link.getKey(), link.getValue()));
+    }
+    return accounts;
   }
 
   private static AppointmentRow appointment(ResultSet row) throws SQLException {

@@ -419,6 +419,8 @@ class JournalFormatTest {
             new PersonId("invited 1"), MO, true, ANSWERS),
         new InvitationEvent.AccountConfirmed(7),
         new InvitationEvent.AccountDeclined(7),
+        new InvitationEvent.AccountChangeStarted(new PersonId("invited 1"), MO),
+        new InvitationEvent.AccountChanged(new PersonId("invited 1"), MO, new PersonId("mo-2")),
         new OrganisationEvent.OrganisationRecorded(
             "org-1", "schools", "Mill School", "Ash", false, ANSWERS),
         new PersonEvent.HowToReach(MO, ANSWERS),

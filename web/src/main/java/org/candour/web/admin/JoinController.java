@@ -85,12 +85,14 @@ public class JoinController {
   }
 
   /** An agency contact who was invited for a request goes to it. Others see their new roles. */
-  private String landingUrl(PersonId person) {
+  private String landingUrl(PersonId account) {
+    TenantUser user = casework.partnerships().signedIn(new PartnershipId(id), account);
     return casework
         .home()
-        .soleRequest(new TenantUser(new PartnershipId(id), person))
+        .soleRequest(user)
         .map(reference -> Urls.of("p", id, "cases", reference))
-        .orElse(Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(person.value()));
+        .orElse(
+            Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(user.person().value()));
   }
 
   /** Read from the ID token in the session, so that no readable copy of the address is stored. */
@@ -115,7 +117,9 @@ public class JoinController {
   }
 
   private Response show(InvitationDetails invited, int otherwise, boolean signedIn) {
-    JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn);
+    boolean mayRegister =
+        !signedIn && invited.status() == Standing.OPEN && oidc.offersRegistration();
+    JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn, mayRegister);
     return pages.show(
         invited.status() == Standing.OPEN || invited.status() == Standing.WAITING ? 200 : otherwise,
         "admin/join.vm",

@@ -15,6 +15,7 @@ import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.eclipse.microprofile.config.Config;
 
 /** Shows the user's roles in a partnership, with links to their settings. */
 @Path("p/{partnership}/account")
@@ -24,6 +25,7 @@ public class AccountController {
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
+  @Inject Config config;
 
   @GET
   public Response show(
@@ -32,6 +34,9 @@ public class AccountController {
     return pages.show(
         "auth/account.vm",
         Page.of(caller, MenuSection.ACCOUNT, "Your account"),
-        AccountPage.of(caller, casework.partnerships().of(caller.who().person()).size() > 1));
+        AccountPage.of(
+            caller,
+            casework.partnerships().of(PageCallerResolver.person(security)).size() > 1,
+            config.getOptionalValue("candour.sign-in.account-page", String.class)));
   }
 }

@@ -2,6 +2,7 @@ package org.candour.web.auth;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.candour.application.request.Caller;
 import org.candour.application.request.PrimaryRole;
 import org.candour.web.common.Link;
@@ -14,7 +15,8 @@ import org.candour.web.common.Urls;
  * @param more the partnership's pages that are not in the user's menu
  */
 public record AccountPage(String roles, String agencies, List<Link> settings, List<Link> more) {
-  static AccountPage of(Caller caller, boolean hasOtherPartnerships) {
+  static AccountPage of(
+      Caller caller, boolean hasOtherPartnerships, Optional<String> signInSettings) {
     String base = Urls.of("p", caller.who().partnership().value());
     List<Link> settings = new ArrayList<>();
     settings.add(
@@ -23,6 +25,8 @@ public record AccountPage(String roles, String agencies, List<Link> settings, Li
             base + "/people/reach?who=" + Urls.encode(caller.who().person().value())));
     settings.add(Link.to("Email settings", base + "/mail"));
     settings.add(Link.to("Where you are signed in", "/sessions"));
+    signInSettings.ifPresent(
+        url -> settings.add(Link.to("Your password, authenticator app and passkeys", url)));
     if (hasOtherPartnerships) {
       settings.add(Link.to("Switch partnership", "/"));
     }

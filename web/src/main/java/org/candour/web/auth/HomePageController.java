@@ -82,7 +82,7 @@ public class HomePageController {
   private boolean isScrutineerOnly(Membership in, PersonId person) {
     return casework
         .partnerships()
-        .resolveCaller(new TenantUser(new PartnershipId(in.partnership()), person))
+        .resolveCaller(user(in, person))
         .filter(caller -> caller.role() == PrimaryRole.SCRUTINEER)
         .isPresent();
   }
@@ -91,8 +91,12 @@ public class HomePageController {
   private String landingUrl(Membership in, PersonId person) {
     return casework
         .home()
-        .soleRequest(new TenantUser(new PartnershipId(in.partnership()), person))
+        .soleRequest(user(in, person))
         .map(reference -> Urls.of("p", in.partnership(), "cases", reference))
         .orElse(Urls.of("p", in.partnership(), "work"));
+  }
+
+  private TenantUser user(Membership in, PersonId account) {
+    return casework.partnerships().signedIn(new PartnershipId(in.partnership()), account);
   }
 }

@@ -25,6 +25,7 @@ import org.candour.http.OidcLogin;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.http.ScopeRefusedException;
+import org.candour.http.SecondFactorRequiredException;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
@@ -46,10 +47,13 @@ public class OidcLoginController {
 
   @GET
   @Path("sign-in/go")
-  public Response redirectToProvider(@QueryParam("to") @Nullable String to) {
+  public Response redirectToProvider(
+      @QueryParam("to") @Nullable String to, @QueryParam("create") @Nullable String create) {
     requireProvider();
     try {
-      OidcLogin.LoginRedirect departure = oidc.startLogin(SignInController.safeRedirectTarget(to));
+      String target = SignInController.safeRedirectTarget(to);
+      OidcLogin.LoginRedirect departure =
+          create == null ? oidc.startLogin(target) : oidc.startRegistration(target);
       return Response.seeOther(departure.address())
           .header(HttpHeaders.SET_COOKIE, departure.cookie())
           .build();
@@ -79,6 +83,17 @@ public class OidcLoginController {
       Response.ResponseBuilder retry = Response.seeOther(refused.retry());
       refused.cookies().forEach(cookie -> retry.header(HttpHeaders.SET_COOKIE, cookie));
       return retry.build();
+    } catch (SecondFactorRequiredException required) {
+      LOG.info(() -> "OIDC login needs a second factor: " + required.getMessage());
+      Response.ResponseBuilder page =
+          Response.fromResponse(
+              pages.show(
+                  403,
+                  "auth/second-factor.vm",
+                  Page.plain("Sign in with a second step"),
+                  required.retry().toString()));
+      required.cookies().forEach(cookie -> page.header(HttpHeaders.SET_COOKIE, cookie));
+      return page.build();
     } catch (LoginFailedException e) {
       return failed(e);
     }

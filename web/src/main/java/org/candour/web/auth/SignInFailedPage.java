@@ -12,7 +12,7 @@ public record SignInFailedPage(int status, String title, List<String> paragraphs
               503,
               "You cannot sign in at the moment",
               List.of(
-                  "Your organisation’s sign-in service is not responding. Try again in a few minutes.",
+                  "The sign-in service is not responding. Try again in a few minutes.",
                   "If the problem continues, contact support."));
       case REFUSED ->
           new SignInFailedPage(
@@ -26,7 +26,7 @@ public record SignInFailedPage(int status, String title, List<String> paragraphs
               400,
               "Start signing in again",
               List.of(
-                  "This sign-in has expired. It was started more than 10 minutes ago or in another browser, or has already been used."));
+                  "This sign-in has expired. It was started too long ago or in another browser, or has already been used."));
       case UNPROVEN ->
           new SignInFailedPage(
               403,

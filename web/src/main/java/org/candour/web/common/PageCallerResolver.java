@@ -4,6 +4,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.TenantUser;
@@ -54,10 +55,13 @@ public class PageCallerResolver {
 
   /** Returns the signed-in user in the partnership named by the URL. */
   public static TenantUser tenantUser(String partnership, SecurityContext security) {
-    return new TenantUser(id(partnership), person(security));
+    // A sandbox persona is a plain principal. Any other is refused if its account was replaced.
+    return security.getUserPrincipal() instanceof AccountPrincipal account
+        ? account.in(id(partnership))
+        : new TenantUser(id(partnership), person(security), Optional.of(person(security)));
   }
 
-  /** Returns the ID of the signed-in user. */
+  /** Returns the signed-in account. {@link #tenantUser} resolves it to a person. */
   public static PersonId person(SecurityContext security) {
     return new PersonId(security.getUserPrincipal().getName());
   }

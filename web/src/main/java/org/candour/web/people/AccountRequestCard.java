@@ -39,11 +39,24 @@ public record AccountRequestCard(
         request.place(),
         formatter.name(request.invited()),
         invitedAddress.orElse("Not recorded"),
-        formatter.of(request.invited()).stream().map(formatter::role).toList(),
+        roles(request, view),
         AccountRequestWords.name(request),
         AccountRequestWords.address(request),
         warning(request, invitedAddress),
         LondonTime.format(request.requested()));
+  }
+
+  private static List<String> roles(AccountRequest request, PeopleView view) {
+    AppointmentFormatter formatter = new AppointmentFormatter(view);
+    return view.roster()
+        .movedBy(request.invited())
+        .map(
+            person ->
+                List.of(
+                    "All the roles and records of "
+                        + formatter.name(person)
+                        + ", in place of their current account"))
+        .orElseGet(() -> formatter.of(request.invited()).stream().map(formatter::role).toList());
   }
 
   /** Never says "verified", which could be read as "this is the invited person". */

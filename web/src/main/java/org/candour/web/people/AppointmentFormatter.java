@@ -65,18 +65,21 @@ record AppointmentFormatter(PeopleView view) {
         .filter(person -> view.roster().people().contains(person));
   }
 
-  /** Describes a person's pending invitation, if they have one. */
+  /** Describes a person's pending invitation or link for a new account, if they have one. */
   Optional<PendingInvitationRow> pendingInvitation(PersonId person, Caller caller) {
     return view.roster()
         .invitation(person)
         .filter(InvitedPerson::isPending)
+        .or(() -> view.roster().accountChange(person).filter(link -> caller.inBusinessUnit()))
         .map(
             invitedPerson ->
                 new PendingInvitationRow(
-                    person.value(),
+                    invitedPerson.person().value(),
                     name(person),
                     PeopleUrls.person(caller, person),
-                    "Invited on "
+                    (invitedPerson.moves().isPresent()
+                            ? "Link for a new account sent on "
+                            : "Invited on ")
                         + LondonTime.format(LondonTime.dayOf(invitedPerson.since()))
                         + ", not yet accepted.",
                     view.now().isBefore(invitedPerson.until())
@@ -86,7 +89,14 @@ record AppointmentFormatter(PeopleView view) {
                         : "The link expired on "
                             + LondonTime.format(LondonTime.dayOf(invitedPerson.until()))
                             + ". Send it again, or withdraw it.",
-                    of(person).stream().map(this::offered).toList()));
+                    invitedPerson.moves().isPresent()
+                        ? List.of(accountChange(invitedPerson))
+                        : of(person).stream().map(this::offered).toList()));
+  }
+
+  private String accountChange(InvitedPerson link) {
+    return view.roster().address(link.person()).map(address -> "For " + address + ". ").orElse("")
+        + "Their current account works until they accept.";
   }
 
   private String offered(AppointmentStatus status) {

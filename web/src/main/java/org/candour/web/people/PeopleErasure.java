@@ -12,6 +12,7 @@ import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.PersonEvent.PersonNamed;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.AccountRequest;
 import org.candour.engine.text.PartnershipEntryFormatter;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.erasure.ErasureForm;
@@ -91,7 +92,15 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
    */
   private Optional<PersonId> subjectOf(JournalEntry entry) {
     if (entry.what() instanceof AccountConfirmationRequested request) {
-      return Optional.of(request.person());
+      boolean confirmed =
+          history
+              .people()
+              .roster()
+              .accountRequest(entry.place())
+              .filter(found -> found.status() == AccountRequest.Status.CONFIRMED)
+              .isPresent();
+      return Optional.of(
+          confirmed ? history.people().roster().resolve(request.invited()) : request.person());
     }
     Optional<PersonId> person =
         entry.what() instanceof PersonNamed named

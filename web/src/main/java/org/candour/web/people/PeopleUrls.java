@@ -40,6 +40,10 @@ public final class PeopleUrls {
     return people(caller) + "/name?who=" + Urls.encode(person.value());
   }
 
+  static String accountChange(Caller caller, PersonId person) {
+    return people(caller) + "/account?who=" + Urls.encode(person.value());
+  }
+
   static String contactDetails(Caller caller, PersonId person) {
     return people(caller) + "/reach?who=" + Urls.encode(person.value());
   }

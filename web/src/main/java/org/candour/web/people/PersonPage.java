@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.candour.application.people.PeopleView;
 import org.candour.application.request.Caller;
+import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -25,6 +26,7 @@ import org.candour.engine.text.PartnershipEntryFormatter;
  * @param here the URL for resending or withdrawing it
  * @param appoint the URL for appointing them; empty if the user may not
  * @param rename the URL for renaming them; empty if the user may not
+ * @param changeAccount the URL for moving them to a new account; empty outside the business unit
  * @param retention the URL of their retention details; empty outside the business unit
  * @param self whether this is the current user
  * @param left the work left uncovered by an appointment of theirs that has just been ended
@@ -41,6 +43,7 @@ public record PersonPage(
     String key,
     String appoint,
     String rename,
+    String changeAccount,
     String retention,
     boolean self,
     UncoveredWorkSection left,
@@ -64,7 +67,7 @@ public record PersonPage(
     ContactDetails details = view.roster().contactDetails(person);
     return new PersonPage(
         formatter.name(person),
-        manages && !waits ? person.value() : "",
+        manages && !waits ? view.roster().accounts().accountOf(person).value() : "",
         manages ? view.roster().address(person).orElse("") : "",
         manages || self ? details.telephone().orElse("") : "",
         details
@@ -78,6 +81,9 @@ public record PersonPage(
         UUID.randomUUID().toString(),
         manages && !self ? PeopleUrls.appoint(caller, person) : "",
         manages ? PeopleUrls.name(caller, person) : "",
+        caller.inBusinessUnit() && !waits && !SandboxId.isSandbox(caller.who().partnership())
+            ? PeopleUrls.accountChange(caller, person)
+            : "",
         caller.inBusinessUnit() ? PeopleUrls.retention(caller, person) : "",
         self,
         left,

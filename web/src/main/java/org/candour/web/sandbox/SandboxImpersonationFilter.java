@@ -9,7 +9,6 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.ext.Provider;
-import java.security.Principal;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.admin.sandbox.SandboxService;
@@ -19,6 +18,7 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.ReplacedSecurityContext;
 import org.candour.web.common.Urls;
 import org.candour.web.sandbox.note.SandboxBanner;
 
@@ -53,7 +53,8 @@ public class SandboxImpersonationFilter implements ContainerRequestFilter {
           http.setAttribute(PERSON, person);
           String page = Urls.of("p", sandbox.get().value(), "sandbox");
           if (state.plays().isPresent()) {
-            request.setSecurityContext(impersonating(state.plays().get(), security));
+            request.setSecurityContext(
+                new ReplacedSecurityContext(state.plays().get()::value, security));
           } else if (!("/" + request.getUriInfo().getPath()).equals(page)) {
             request.abortWith(PageResponses.redirectTo(page));
           }
@@ -69,29 +70,5 @@ public class SandboxImpersonationFilter implements ContainerRequestFilter {
     } catch (IllegalArgumentException notOne) {
       return Optional.empty();
     }
-  }
-
-  private static SecurityContext impersonating(PersonId persona, SecurityContext real) {
-    return new SecurityContext() {
-      @Override
-      public Principal getUserPrincipal() {
-        return persona::value;
-      }
-
-      @Override
-      public boolean isUserInRole(String role) {
-        return false;
-      }
-
-      @Override
-      public boolean isSecure() {
-        return real.isSecure();
-      }
-
-      @Override
-      public String getAuthenticationScheme() {
-        return real.getAuthenticationScheme();
-      }
-    };
   }
 }

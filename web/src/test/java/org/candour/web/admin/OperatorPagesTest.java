@@ -60,7 +60,8 @@ class OperatorPagesTest {
                 ? new InvitationDetails(standing, "Ashmere", "Jo Hartley", true, false, List.of())
                 : InvitationDetails.unusable(standing),
             "/join/a/b",
-            true);
+            true,
+            false);
     String html = TestPageRenderer.page("admin/join.vm", Page.plain(page.title()), page);
     assertTrue(html.contains(page.guidance()), html);
     assertTrue(open == html.contains("I am Jo Hartley"), html);

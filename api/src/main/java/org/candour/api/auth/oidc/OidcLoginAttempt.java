@@ -4,6 +4,7 @@ import com.nimbusds.oauth2.sdk.id.State;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,6 @@ import org.candour.http.PublicUrl;
 record OidcLoginAttempt(Secret secret, String to) {
   private static final String NAME = "candour-door-";
   private static final int NAME_SUFFIX_LENGTH = 8;
-  private static final int MAX_AGE_SECONDS = 600;
 
   static OidcLoginAttempt start(String to) {
     return new OidcLoginAttempt(Secret.generate(), to);
@@ -49,10 +49,10 @@ record OidcLoginAttempt(Secret secret, String to) {
   }
 
   /** Returns the {@code Set-Cookie} value that identifies the attempt when the browser returns. */
-  String cookie(PublicUrl address) {
+  String cookie(PublicUrl address, Duration lifetime) {
     String goingTo =
         Base64.getUrlEncoder().withoutPadding().encodeToString(to.getBytes(StandardCharsets.UTF_8));
-    return set(secret.value() + "." + goingTo, MAX_AGE_SECONDS, address);
+    return set(secret.value() + "." + goingTo, lifetime.toSeconds(), address);
   }
 
   /** Returns the {@code Set-Cookie} value that deletes the cookie. */
@@ -60,7 +60,7 @@ record OidcLoginAttempt(Secret secret, String to) {
     return set("", 0, address);
   }
 
-  private String set(String value, int seconds, PublicUrl address) {
+  private String set(String value, long seconds, PublicUrl address) {
     return name(state(), address)
         + "="
         + value

@@ -19,6 +19,7 @@ import com.nimbusds.oauth2.sdk.TokenResponse;
 import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
 import com.nimbusds.oauth2.sdk.auth.Secret;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
@@ -64,10 +65,18 @@ final class OidcProviderClient {
   }
 
   static OidcProviderClient discover(OidcSettings settings) throws LoginFailedException {
+    return new OidcProviderClient(settings, readMetadata(settings));
+  }
+
+  /** Fails if the provider has stopped responding. */
+  void requireAvailable() throws LoginFailedException {
+    readMetadata(settings);
+  }
+
+  private static OIDCProviderMetadata readMetadata(OidcSettings settings)
+      throws LoginFailedException {
     try {
-      return new OidcProviderClient(
-          settings,
-          OIDCProviderMetadata.resolve(new Issuer(settings.issuer()), CONNECT_MS, READ_MS));
+      return OIDCProviderMetadata.resolve(new Issuer(settings.issuer()), CONNECT_MS, READ_MS);
     } catch (GeneralException | IOException e) {
       throw new LoginFailedException(
           Why.SILENT, "the issuer's discovery document cannot be read", e);
@@ -91,7 +100,12 @@ final class OidcProviderClient {
     request.setConnectTimeout(CONNECT_MS);
     request.setReadTimeout(READ_MS);
     try {
-      return token(OIDCTokenResponseParser.parse(request.send()));
+      HTTPResponse response = request.send();
+      if (response.getStatusCode() >= HTTPResponse.SC_SERVER_ERROR) {
+        throw new LoginFailedException(
+            Why.SILENT, "the issuer's token endpoint responded with " + response.getStatusCode());
+      }
+      return token(OIDCTokenResponseParser.parse(response));
     } catch (IOException e) {
       throw new LoginFailedException(Why.SILENT, "the issuer's token endpoint did not respond", e);
     } catch (ParseException e) {

@@ -23,9 +23,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.api.auth.SecondFactorPolicy;
 import org.candour.application.people.AccountProfile;
 import org.candour.http.LoginFailedException;
 import org.candour.http.LoginFailedException.Why;
@@ -33,6 +36,7 @@ import org.candour.http.OidcLogin.LoginRedirect;
 import org.candour.http.OidcLogin.LoginResult;
 import org.candour.http.PublicUrl;
 import org.candour.http.ScopeRefusedException;
+import org.candour.http.SecondFactorRequiredException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -44,18 +48,24 @@ class NimbusOidcLoginTest {
   private static final PublicUrl ADDRESS = PublicUrl.of(Optional.of("https://candour.example"));
 
   private final FakeOidcProvider provider = FakeOidcProvider.start();
-  private final NimbusOidcLogin broker =
-      new NimbusOidcLogin(
-          ADDRESS,
-          Optional.of(
-              new OidcSettings(
-                  provider.issuer(),
-                  "pages",
-                  "the client's secret",
-                  URI.create("https://candour.example/sign-in/back"),
-                  URI.create("https://candour.example/signed-out"),
-                  Duration.ofMinutes(30))),
-          InstantSource.system());
+  private Instant now = Instant.now();
+  private final NimbusOidcLogin broker = login(false);
+
+  private NimbusOidcLogin login(boolean requiresMfa) {
+    return new NimbusOidcLogin(
+        ADDRESS,
+        Optional.of(
+            new OidcSettings(
+                provider.issuer(),
+                "pages",
+                "the client's secret",
+                URI.create("https://candour.example/sign-in/back"),
+                URI.create("https://candour.example/signed-out"),
+                Duration.ofMinutes(30))),
+        new SecondFactorPolicy(requiresMfa, Set.of(), Set.of()),
+        () -> now);
+  }
+
   private LoginRedirect departure;
 
   @BeforeEach
@@ -96,6 +106,59 @@ class NimbusOidcLoginTest {
   private Why refused(String query, Map<String, String> cookies) {
     return assertThrows(LoginFailedException.class, () -> broker.completeLogin(query, cookies))
         .why();
+  }
+
+  @Test
+  void says_that_the_provider_is_down_even_if_it_responded_earlier() {
+    provider.stopResponding();
+    assertEquals(Why.SILENT, refused(answer(), cookies()), "the token endpoint's 503");
+    now = now.plusSeconds(11);
+    assertEquals(
+        Why.SILENT, assertThrows(LoginFailedException.class, () -> broker.startLogin("/")).why());
+    assertFalse(login(false).offersRegistration());
+  }
+
+  @Test
+  void treats_the_providers_own_report_of_an_outage_as_one() {
+    assertEquals(
+        Why.SILENT,
+        refused(answer().replace("code=a-code", "error=temporarily_unavailable"), cookies()));
+  }
+
+  @Test
+  void offers_no_registration_unless_the_provider_has_it() throws Exception {
+    assertFalse(broker.offersRegistration());
+    departure = broker.startRegistration("/");
+    assertEquals("", authorisationParameter("prompt"));
+  }
+
+  @Test
+  void asks_the_same_user_to_sign_in_again_if_mfa_is_required_and_amr_is_missing()
+      throws Exception {
+    NimbusOidcLogin strict = login(true);
+    provider.setIdToken(
+        () ->
+            provider.signed(
+                provider
+                    .claims(authorisationParameter("nonce"))
+                    .claim("email", "jo@school.example")
+                    .build()));
+    SecondFactorRequiredException required =
+        assertThrows(
+            SecondFactorRequiredException.class, () -> strict.completeLogin(answer(), cookies()));
+    assertEquals("the ID token has no amr claim", required.getMessage());
+
+    departure = new LoginRedirect(required.retry(), required.cookies().get(1));
+    assertEquals("login", authorisationParameter("prompt"));
+    assertEquals("jo@school.example", authorisationParameter("login_hint"));
+    provider.setIdToken(
+        () ->
+            provider.signed(
+                provider
+                    .claims(authorisationParameter("nonce"))
+                    .claim("amr", List.of("pwd", "otp"))
+                    .build()));
+    assertEquals("/p/north/cases", strict.completeLogin(answer(), cookies()).to());
   }
 
   @Test
@@ -327,6 +390,7 @@ class NimbusOidcLoginTest {
                       URI.create("https://candour.example/sign-in/back"),
                       URI.create("https://candour.example/signed-out"),
                       Duration.ofMinutes(30))),
+              new SecondFactorPolicy(false, Set.of(), Set.of()),
               InstantSource.system());
       assertEquals(
           Why.SILENT, assertThrows(LoginFailedException.class, () -> fresh.startLogin("/")).why());

@@ -232,20 +232,26 @@ public class SandboxService {
   }
 
   /** Returns the user's view of the sandbox, or empty if they may not enter it. */
-  public Optional<SandboxState> enter(PartnershipId sandbox, PersonId person) {
+  public Optional<SandboxState> enter(PartnershipId sandbox, PersonId account) {
     if (!SandboxId.isSandbox(sandbox)) {
       return Optional.empty();
     }
     return store
         .inTransactionWithRetry(tx -> tx.repository(SandboxRepository.class).find(sandbox))
         .filter(sandboxRow -> !sandboxRow.closed())
-        .filter(
+        .flatMap(
             sandboxRow ->
-                casework
-                    .partnerships()
-                    .resolveCaller(new TenantUser(sandboxRow.whose(), person))
-                    .isPresent())
-        .map(sandboxRow -> store.inTransactionWithRetry(tx -> state(tx, sandboxRow, person)));
+                member(sandboxRow.whose(), account)
+                    .map(
+                        person ->
+                            store.inTransactionWithRetry(tx -> state(tx, sandboxRow, person))));
+  }
+
+  private Optional<PersonId> member(PartnershipId partnership, PersonId account) {
+    return casework
+        .partnerships()
+        .resolveCaller(casework.partnerships().signedIn(partnership, account))
+        .map(caller -> caller.who().person());
   }
 
   private SandboxState state(Store.Tx tx, SandboxRow sandboxRow, PersonId person) {
@@ -264,14 +270,15 @@ public class SandboxService {
   }
 
   /** Switches the user to one of the sandbox's demo users. */
-  public boolean actAs(PartnershipId sandbox, PersonId person, PersonId plays) {
-    return enter(sandbox, person)
+  public boolean actAs(PartnershipId sandbox, PersonId account, PersonId plays) {
+    return enter(sandbox, account)
         .filter(
             sandboxState ->
                 sandboxState.people().stream()
                     .anyMatch(personRow -> personRow.person().equals(plays)))
+        .flatMap(sandboxState -> member(sandboxState.whose(), account))
         .map(
-            sandboxState ->
+            person ->
                 store.inTransactionWithRetry(
                     tx -> {
                       tx.repository(SandboxRepository.class).actAs(sandbox, person, plays);

@@ -1,0 +1,414 @@
+package org.candour.deploy.production;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.gson.JsonParser;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.CDPSession;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.deploy.browser.AccessibilityChecker;
+import org.candour.deploy.browser.BrowserUser;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@Tag("long")
+@DisplayName("With the bundled Keycloak realm and MFA required")
+@ExtendWith(KeycloakBackedService.Resolver.class)
+class KeycloakAccountsIT {
+  private static final String PASSWORD = "an invented pass phrase";
+  private static final String HOME = "/p/" + KeycloakBackedService.PARTNERSHIP;
+  private static final String SECOND_STEP = "Sign in with a second step";
+
+  private final KeycloakBackedService service;
+  private final KeycloakServer keycloak;
+  private final List<BrowserContext> browsers = new ArrayList<>();
+
+  KeycloakAccountsIT(KeycloakBackedService service) {
+    this.service = service;
+    this.keycloak = service.signIn();
+  }
+
+  /** An organisation changes the sign-in form, which other tests share. */
+  @AfterEach
+  void removeOrganisations() {
+    browsers.forEach(BrowserContext::close);
+    for (JsonNode organisation : keycloak.admin("GET", "/organizations", "")) {
+      keycloak.admin("DELETE", "/organizations/" + organisation.path("id").asText(), "");
+    }
+    for (JsonNode provider : keycloak.admin("GET", "/identity-provider/instances", "")) {
+      keycloak.admin(
+          "DELETE", "/identity-provider/instances/" + provider.path("alias").asText(), "");
+    }
+  }
+
+  private Page browser() {
+    BrowserContext context =
+        service
+            .chromium()
+            .browser()
+            .newContext(
+                new Browser.NewContextOptions()
+                    .setBaseURL(service.address().toString())
+                    .setLocale("en-GB"));
+    context.setDefaultTimeout(60_000);
+    browsers.add(context);
+    return context.newPage();
+  }
+
+  private static void press(Page page, String button) {
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
+  }
+
+  private static void submit(Page page, String field, String value) {
+    page.locator("#" + field).fill(value);
+    page.locator("#" + field).press("Enter");
+  }
+
+  private static void expect(Page page, String text) {
+    page.getByText(text).first().waitFor();
+  }
+
+  private static void check(Page page, String screenshot) {
+    page.screenshot(
+        new Page.ScreenshotOptions()
+            .setPath(Path.of("target/screenshots", screenshot + ".png"))
+            .setFullPage(true));
+    AccessibilityChecker.assertNoViolations(page);
+  }
+
+  private static void enterAddress(Page page, String address) {
+    page.navigate("/sign-in/go");
+    submit(page, "username", address);
+  }
+
+  private Page signInWithPassword(String address, String password) {
+    Page page = browser();
+    page.navigate("/sign-in/go");
+    page.locator("#username").fill(address);
+    submit(page, "password", password);
+    return page;
+  }
+
+  private Page manager() {
+    Page page = signInWithPassword("ann@example.org", PASSWORD);
+    submit(page, "otp", AuthenticatorApp.OF_TEST_USERS.code());
+    page.waitForURL("**/work");
+    return page;
+  }
+
+  private static AuthenticatorApp setUpApp(Page page) {
+    AuthenticatorApp app = new AuthenticatorApp(page.locator("#totpSecret").inputValue());
+    submit(page, "totp", app.code());
+    return app;
+  }
+
+  private static void choosePassword(Page page, String password) {
+    page.locator("#password-new").fill(password);
+    submit(page, "password-confirm", password);
+  }
+
+  private void createUser(String realm, String address) {
+    keycloak.realms(
+        "POST",
+        "/" + realm + "/users",
+        """
+        {"username": "%1$s", "email": "%1$s", "emailVerified": true, "enabled": true, "firstName": "Jo",
+         "lastName": "Hartley", "credentials": [{"type": "password", "value": "%2$s"}]}
+        """
+            .formatted(address, PASSWORD));
+  }
+
+  /** Another realm stands in for the organisation's own provider. */
+  private void createProvider(String alias, String... addresses) {
+    keycloak.realms(
+        "POST",
+        "",
+        """
+        {"realm": "%s", "enabled": true, "clients": [{"clientId": "broker", "secret": "s", "redirectUris": ["%s/broker/%s/endpoint"]}]}
+        """
+            .formatted(alias, keycloak.issuer(), alias));
+    for (String address : addresses) {
+      createUser(alias, address);
+    }
+  }
+
+  private Map<String, String> commandSettings() {
+    Map<String, String> settings = new HashMap<>(keycloak.adminSettings());
+    settings.put("CANDOUR_ORGANISATION_SECRET", "s");
+    return settings;
+  }
+
+  private CommandRun addOrganisation(String alias, String domain, String issuer, String... more)
+      throws Exception {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "add-organisation",
+                alias,
+                "--name",
+                alias,
+                "--domains",
+                domain,
+                "--issuer",
+                issuer,
+                "--client",
+                "broker"));
+    arguments.addAll(List.of(more));
+    return CommandRun.of(
+        Path.of("target/it/no-home"), commandSettings(), arguments.toArray(String[]::new));
+  }
+
+  private void connect(String alias, String... more) throws Exception {
+    CommandRun run = addOrganisation(alias, alias + ".example", keycloak.issuer(alias), more);
+    assertThat(run.exitCode()).as(run.output()).isZero();
+  }
+
+  private void signInAtProvider(Page page, String alias) {
+    page.waitForURL(url -> url.startsWith(keycloak.issuer(alias) + "/"));
+    submit(page, "password", PASSWORD);
+  }
+
+  @Test
+  void an_invited_teacher_registers_and_later_moves_to_an_organisations_account() throws Exception {
+    Page manager = manager();
+    manager.navigate(HOME + "/people/invite");
+    BrowserUser form = new BrowserUser(manager, KeycloakBackedService.PARTNERSHIP);
+    form.answer("address", "jo@school.example");
+    form.answer("name", "Jo Hartley");
+    form.answer("what", "Detective Inspector, Thames Valley Police");
+    press(manager, "Continue");
+    press(manager, "Send invitation");
+
+    Page jo = browser();
+    jo.navigate(manager.locator("#link").innerText());
+    check(jo, "join-or-register");
+    jo.getByText("create an account").click();
+    jo.locator("#email").fill("jo@school.example");
+    jo.locator("#firstName").fill("Jo");
+    submit(jo, "lastName", "Hartley");
+    expect(jo, "verify your email address");
+    jo.navigate(service.linkSentTo("jo@school.example"));
+    AuthenticatorApp app = setUpApp(jo);
+    choosePassword(jo, PASSWORD);
+    expect(jo, SECOND_STEP);
+    check(jo, "second-step");
+    assertThat(jo.context().cookies()).noneMatch(cookie -> cookie.name.equals("candour"));
+    press(jo, "Sign in again");
+    submit(jo, "password", PASSWORD);
+    submit(jo, "otp", app.code());
+    press(jo, "I am Jo Hartley");
+    expect(jo, "Your account is ready");
+    String personPage = jo.url().replaceFirst("&done=.*", "");
+
+    createProvider("police", "jo@police.example", "jo@elsewhere.example");
+    connect("police");
+    connect("police", "--own-mfa");
+    manager.navigate(personPage);
+    manager.getByText("Move to a new account").click();
+    check(manager, "account-change");
+    submit(manager, "address", "jo@police.example");
+    String link = manager.locator("#link").innerText();
+    manager.navigate(personPage);
+    check(manager, "account-change-pending");
+    jo.navigate(link);
+    expect(jo, "Sign in with your new account");
+
+    Page moved = browser();
+    moved.navigate(link);
+    press(moved, "Sign in");
+    press(moved, "Sign in");
+    submit(moved, "username", "jo@police.example");
+    signInAtProvider(moved, "police");
+    expect(moved, "Move to a new account with");
+    check(moved, "account-change-link");
+    press(moved, "I am Jo Hartley");
+    expect(moved, "Your account is ready");
+    assertThat(moved.url()).startsWith(personPage);
+    moved.navigate("/");
+    moved.waitForURL("**" + HOME + "/work");
+    assertThat(jo.navigate(HOME + "/work").status()).as("the old account's session").isEqualTo(404);
+
+    Page outsider = browser();
+    enterAddress(outsider, "jo@police.example");
+    outsider.waitForURL(url -> url.startsWith(keycloak.issuer("police") + "/"));
+    outsider.locator("#username").fill("jo@elsewhere.example");
+    submit(outsider, "password", PASSWORD);
+    expect(outsider, "does not match the configured essential claim");
+    assertThat(service.log()).doesNotContain("jo@");
+  }
+
+  @Test
+  void staff_of_an_organisation_without_mfa_need_an_app_and_cannot_use_a_password()
+      throws Exception {
+    createProvider("trust", "sam@trust.example");
+    connect("trust");
+    Page sam = browser();
+    enterAddress(sam, "sam@trust.example");
+    sam.waitForURL(url -> url.startsWith(keycloak.issuer("trust") + "/"));
+    assertThat(sam.url()).contains("max_age=1800");
+    signInAtProvider(sam, "trust");
+    AuthenticatorApp app = setUpApp(sam);
+    press(sam, "Sign in again");
+    signInAtProvider(sam, "trust");
+    submit(sam, "otp", app.code());
+    expect(sam, "You do not have a role");
+
+    String id =
+        keycloak.admin("GET", "/users?email=sam@trust.example", "").get(0).path("id").asText();
+    keycloak.admin(
+        "PUT",
+        "/users/" + id + "/reset-password",
+        "{\"type\":\"password\",\"value\":\"" + PASSWORD + "\"}");
+    Page leaver = browser();
+    enterAddress(leaver, "sam@trust.example");
+    submit(leaver, "password", PASSWORD);
+    expect(leaver, "You sign in through your organisation");
+  }
+
+  @Test
+  void an_organisation_that_reports_no_second_factor_is_refused_unless_it_is_listed()
+      throws Exception {
+    createProvider("council", "kim@council.example");
+    connect("council", "--own-mfa");
+    Page kim = browser();
+    enterAddress(kim, "kim@council.example");
+    signInAtProvider(kim, "council");
+    expect(kim, SECOND_STEP);
+    kim.navigate("/");
+    assertThat(kim.url()).contains("/sign-in");
+    assertThat(service.log()).contains("candour.sign-in.mfa.providers does not list council");
+
+    assertThat(addOrganisation("rival", "council.example", keycloak.issuer("council")).output())
+        .contains("already linked");
+    assertThat(addOrganisation("council", "council.example", keycloak.issuer("master")).output())
+        .contains("Use a new alias");
+    assertThat(addOrganisation("other", "other.example", keycloak.issuer("council") + "/").output())
+        .contains("exact issuer");
+  }
+
+  @Test
+  void a_password_is_reset_only_with_the_second_factor_and_a_passkey_can_be_added() {
+    createUser("candour", "gp@surgery.example");
+    Page early = requestReset("gp@surgery.example");
+    expect(early, "cannot be reset by email");
+
+    Page page = signInWithPassword("gp@surgery.example", PASSWORD);
+    AuthenticatorApp app = setUpApp(page);
+    expect(page, SECOND_STEP);
+
+    page = requestReset("gp@surgery.example");
+    submit(page, "otp", app.code());
+    choosePassword(page, PASSWORD + " 2");
+    press(page, "Sign in again");
+    submit(page, "password", PASSWORD + " 2");
+    submit(page, "otp", app.code());
+    expect(page, "You do not have a role");
+
+    CDPSession device = page.context().newCDPSession(page);
+    device.send("WebAuthn.enable");
+    device.send(
+        "WebAuthn.addVirtualAuthenticator",
+        JsonParser.parseString(
+                "{options: {protocol: ctap2, transport: internal, hasResidentKey: true, hasUserVerification: true, isUserVerified: true}}")
+            .getAsJsonObject());
+    page.onDialog(dialog -> dialog.accept("Laptop"));
+    page.navigate(keycloak.issuer() + "/account/account-security/signing-in");
+    page.locator("[data-testid='webauthn/create']").click();
+    press(page, "Register");
+    expect(page, "Laptop");
+
+    page.context().clearCookies();
+    page.navigate("/sign-in/go");
+    page.locator("#username").fill("gp@surgery.example");
+    submit(page, "password", PASSWORD + " 2");
+    page.getByText("Try another way").click();
+    page.getByText("Passkey").first().click();
+    press(page, "Sign in with Passkey");
+    expect(page, "You do not have a role");
+  }
+
+  private Page requestReset(String address) {
+    Page page = browser();
+    page.navigate("/sign-in/go");
+    page.getByText("Forgot Password?").click();
+    page.locator("#kc-reset-password-form").waitFor();
+    submit(page, "username", address);
+    expect(page, "You should receive an email");
+    page.navigate(service.linkSentTo(address));
+    return page;
+  }
+
+  @Test
+  void a_persons_token_needs_a_second_factor_and_a_service_accounts_does_not() throws Exception {
+    keycloak.admin(
+        "POST",
+        "/clients",
+        """
+        {"clientId": "terminal", "publicClient": true, "directAccessGrantsEnabled": true, "protocolMappers": [
+          {"name": "aud", "protocol": "openid-connect", "protocolMapper": "oidc-audience-mapper",
+           "config": {"included.custom.audience": "candour", "access.token.claim": "true"}},
+          {"name": "amr", "protocol": "openid-connect", "protocolMapper": "oidc-amr-mapper",
+           "config": {"access.token.claim": "true"}}]}
+        """);
+    for (JsonNode step :
+        keycloak.admin("GET", "/authentication/flows/direct%20grant/executions", "")) {
+      String method =
+          Map.of("direct-grant-validate-password", "pwd", "direct-grant-validate-otp", "otp")
+              .get(step.path("providerId").asText());
+      if (method != null) {
+        keycloak.admin(
+            "POST",
+            "/authentication/executions/" + step.path("id").asText() + "/config",
+            """
+            {"alias": "%1$s", "config": {"default.reference.value": "%1$s", "default.reference.maxAge": "300"}}
+            """
+                .formatted(method));
+      }
+    }
+    createUser("candour", "lee@charity.example");
+
+    String passwordOnly = keycloak.personsToken("terminal", "lee@charity.example", PASSWORD, "");
+    for (int attempt = 0; attempt < 2; attempt++) { // a token that was seen before is checked again
+      HttpResponse<String> refused = callApi(passwordOnly);
+      assertThat(refused.statusCode()).isEqualTo(401);
+      assertThat(refused.headers().firstValue("WWW-Authenticate").orElseThrow())
+          .contains("insufficient_user_authentication");
+    }
+    assertThat(
+            callApi(
+                    keycloak.personsToken(
+                        "terminal",
+                        "ann@example.org",
+                        PASSWORD,
+                        AuthenticatorApp.OF_TEST_USERS.code()))
+                .body())
+        .contains(KeycloakBackedService.PARTNERSHIP);
+    assertThat(
+            callApi(keycloak.token("candour-programs", KeycloakServer.PROGRAMS_SECRET))
+                .statusCode())
+        .isEqualTo(200);
+  }
+
+  private HttpResponse<String> callApi(String token) throws Exception {
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(service.address().resolve("/api/partnerships"))
+                .header("Authorization", "Bearer " + token)
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+  }
+}

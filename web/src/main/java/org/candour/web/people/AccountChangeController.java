@@ -1,0 +1,126 @@
+package org.candour.web.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import jakarta.ws.rs.core.UriInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.candour.application.Casework;
+import org.candour.application.command.InvitationCommand;
+import org.candour.application.people.PeopleView;
+import org.candour.application.request.Caller;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.form.CommandOptionFields;
+import org.candour.web.form.ErrorSummary;
+import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
+import org.eclipse.microprofile.config.Config;
+
+/** Lets the business unit send a person a link that moves them to a new account. */
+@Path("p/{partnership}/people/account")
+@Controller
+@RequestScoped
+public class AccountChangeController {
+  private static final String ADDRESS = "address";
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject Config config;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response form(@Context UriInfo here, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    PeopleView view = view(caller);
+    PersonId person = person(view, new FormData(here.getQueryParameters()));
+    return show(200, caller, view, person, view.roster().address(person).orElse(""), List.of());
+  }
+
+  @POST
+  public Response send(
+      MultivaluedMap<String, String> sent,
+      @Context HttpServletRequest request,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData form = new FormData(sent);
+    PeopleView view = view(caller);
+    PersonId person = person(view, form);
+    boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    return OutcomePage.of(
+        casework
+            .people()
+            .execute(
+                caller.who(),
+                new InvitationCommand.ChangeAccount(person, form.text(ADDRESS), handsOver),
+                CommandOptionFields.options(form)),
+        after -> PendingInvitationController.invitationResponse(after, caller, pages, request),
+        (status, reasons) ->
+            show(
+                status,
+                caller,
+                view,
+                person,
+                form.text(ADDRESS),
+                reasons.stream().map(AccountChangeController::error).toList()));
+  }
+
+  private static FieldError error(Reason reason) {
+    return FieldError.of(reason, reason.field().filter(ADDRESS::equals).orElse(""));
+  }
+
+  private Response show(
+      int status,
+      Caller caller,
+      PeopleView view,
+      PersonId person,
+      String address,
+      List<FieldError> errors) {
+    return pages.show(
+        status,
+        "people/account.vm",
+        PeopleUrls.subpage(caller, "Move to a new account").failing(!errors.isEmpty()),
+        new AccountChangePage(
+            new AppointmentFormatter(view).name(person),
+            person.value(),
+            PeopleUrls.people(caller) + "/account",
+            PeopleUrls.person(caller, person),
+            address,
+            UUID.randomUUID().toString(),
+            ErrorSummary.of(errors)));
+  }
+
+  private PeopleView view(Caller caller) {
+    return casework
+        .people()
+        .view(caller.who(), Optional.empty())
+        .filter(view -> caller.inBusinessUnit())
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private static PersonId person(PeopleView view, FormData form) {
+    return new AppointmentFormatter(view)
+        .person(form.text("who"))
+        .filter(person -> !InvitedPerson.isProvisional(person))
+        .orElseThrow(NotFoundException::new);
+  }
+}
