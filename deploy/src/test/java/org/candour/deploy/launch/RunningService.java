@@ -103,13 +103,20 @@ public final class RunningService implements AutoCloseable {
   /** Starts the service with these JVM options as well. */
   public static RunningService start(
       Path home, int port, Map<String, String> environment, List<String> options) {
+    return start(
+        Path.of(System.getProperty("candour.test.dist")), home, port, environment, options);
+  }
+
+  /** Starts the build in this dist directory, which may be an earlier release. */
+  public static RunningService start(
+      Path dist, Path home, int port, Map<String, String> environment, List<String> options) {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     words.addAll(options);
     words.add("-Dcandour.home=" + home);
     words.add("-Dcandour.port=" + port);
     words.add("-jar");
-    words.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
+    words.add(dist.resolve("candour.jar").toString());
     ProcessBuilder command = new ProcessBuilder(words);
     command.environment().putAll(environment);
     try {
