@@ -5,6 +5,7 @@ import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageCont
 import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
 import jakarta.security.enterprise.identitystore.CredentialValidationResult;
 import java.time.Instant;
+import java.util.function.Consumer;
 
 /**
  * Lets a request continue unauthenticated if its token is invalid. Never authenticates a caller by
@@ -12,16 +13,23 @@ import java.time.Instant;
  */
 final class AnonymousFallbackContext extends HttpMessageContextWrapper {
   private final Instant now;
+  private final Consumer<CredentialValidationResult> accepted;
   private final Runnable refused;
 
   /**
    * Wraps the context passed to the application server's JWT mechanism.
    *
+   * @param accepted called when the token is valid
    * @param refused called when the token is invalid
    */
-  AnonymousFallbackContext(HttpMessageContext context, Instant now, Runnable refused) {
+  AnonymousFallbackContext(
+      HttpMessageContext context,
+      Instant now,
+      Consumer<CredentialValidationResult> accepted,
+      Runnable refused) {
     super(context);
     this.now = now;
+    this.accepted = accepted;
     this.refused = refused;
   }
 
@@ -32,6 +40,7 @@ final class AnonymousFallbackContext extends HttpMessageContextWrapper {
   @Override
   public AuthenticationStatus notifyContainerAboutLogin(CredentialValidationResult result) {
     if (TokenValidator.of(result.getCallerPrincipal(), now)) {
+      accepted.accept(result);
       return super.notifyContainerAboutLogin(result);
     }
     refused.run();

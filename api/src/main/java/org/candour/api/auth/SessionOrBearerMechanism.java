@@ -12,8 +12,10 @@ import jakarta.security.enterprise.AuthenticationStatus;
 import jakarta.security.enterprise.CallerPrincipal;
 import jakarta.security.enterprise.authentication.mechanism.http.HttpAuthenticationMechanism;
 import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContext;
+import jakarta.security.enterprise.identitystore.CredentialValidationResult;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +48,7 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   private static final String FILES = "/static/";
   private static final String BEARER = "Bearer ";
 
+  private final VerifiedTokens verified = new VerifiedTokens();
   private @Nullable BeanManager beans;
   private @Nullable SessionService sessions;
   private InstantSource clock = InstantSource.system();
@@ -72,11 +75,7 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
     if (path.equals("/api") || path.startsWith("/api/")) {
       Optional<String> token = bearer(request);
       return token.isPresent()
-          ? jwtMechanism()
-              .validateRequest(
-                  new BearerSchemeRequestWrapper(request, token.get()),
-                  response,
-                  new AnonymousFallbackContext(context, clock.instant(), this::recordRejectedToken))
+          ? validateToken(token.get(), request, response, context)
           : context.doNothing();
     }
     Optional<SessionState> session =
@@ -89,6 +88,31 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
                 context.notifyContainerAboutLogin(
                     new CallerPrincipal(sessionState.person().value()), Set.of()))
         .orElseGet(context::doNothing);
+  }
+
+  /** A recently verified token skips only the server's checks, never {@link TokenValidator}'s. */
+  private AuthenticationStatus validateToken(
+      String token,
+      HttpServletRequest request,
+      HttpServletResponse response,
+      HttpMessageContext context)
+      throws AuthenticationException {
+    Instant now = clock.instant();
+    Optional<CredentialValidationResult> known = verified.find(token, now);
+    if (known.isPresent()) {
+      context.getClientSubject().getPrincipals().add(known.get().getCallerPrincipal());
+      return new AnonymousFallbackContext(context, now, result -> {}, this::recordRejectedToken)
+          .notifyContainerAboutLogin(known.get());
+    }
+    return jwtMechanism()
+        .validateRequest(
+            new BearerSchemeRequestWrapper(request, token),
+            response,
+            new AnonymousFallbackContext(
+                context,
+                now,
+                result -> verified.add(token, result, now),
+                this::recordRejectedToken));
   }
 
   private void recordRejectedToken() {

@@ -302,6 +302,19 @@ class TokenAttacksIT {
     }
 
     @Test
+    void is_refused_from_its_expiry_although_it_has_just_been_verified() throws Exception {
+
+      Instant expiry = Instant.ofEpochSecond(Instant.now().getEpochSecond() + 3);
+      String token = draft().withClaim("exp", expiry.getEpochSecond()).signedBy(issuer.key());
+      int first = status(token);
+      assertTrue(first == 200 || !Instant.now().isBefore(expiry), "accepted until it expires");
+      // The server compares whole seconds.
+      Thread.sleep(
+          Math.max(0, Duration.between(Instant.now(), expiry.plusMillis(1_001)).toMillis()));
+      assertEquals(401, status(token));
+    }
+
+    @Test
     void is_not_accepted_by_the_api_as_a_session_cookie() throws Exception {
       String token = issuer.token(ProductionLikeService.OPERATOR);
       assertEquals(401, sent("/api/partnerships", "Cookie", "candour=" + token).statusCode());
@@ -369,6 +382,7 @@ class TokenAttacksIT {
       try {
         Thread.sleep(3_000L * FakeTokenIssuer.KEPT_SECONDS);
         assertEquals(200, status(token));
+        assertEquals(200, status(draft().signedBy(issuer.key())), "one not verified before");
       } finally {
         issuer.setUnavailable(false);
       }
