@@ -1,16 +1,28 @@
 package org.candour.api.filter;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.HexFormat;
 import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.api.json.JsonResponse;
 import org.candour.api.json.JsonSerialisation;
+import org.candour.api.json.SerialisedResponse;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -22,19 +34,43 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ResponseContentTag {
   private static final String HEADER = "Candour-Answer-Tag";
+  private static final int INITIAL_SIZE = 64 * 1024;
 
   /** Jackson mix-in that excludes timestamps, which differ on every request, from the hash. */
-  @JsonIgnoreProperties({"knownAt", "about"})
-  private interface IgnoreTimestamps {}
+  interface UnhashedTimestamps {
+    @JsonSerialize(using = UnhashedSerialiser.class)
+    Instant knownAt();
+
+    @JsonSerialize(using = UnhashedSerialiser.class)
+    Instant about();
+  }
+
+  /** Writes a value with the hash switched off. */
+  static final class UnhashedSerialiser extends JsonSerializer<Instant> {
+    @Override
+    public void serialize(Instant value, JsonGenerator to, SerializerProvider by)
+        throws IOException {
+      DigestOutputStream hashed = (DigestOutputStream) to.getOutputTarget();
+      to.flush();
+      hashed.on(false);
+      by.defaultSerializeValue(value, to);
+      to.flush();
+      hashed.on(true);
+    }
+  }
 
   /** A response that includes the time at which it was produced. */
-  public interface Timed extends JsonResponse {}
+  public interface Timed extends JsonResponse {
+    Instant knownAt();
+
+    Instant about();
+  }
 
   /** Sorts map entries, because their iteration order differs between nodes. */
   private static final ObjectWriter WRITER =
       JsonSerialisation.MAPPER
           .copy()
-          .addMixIn(Timed.class, IgnoreTimestamps.class)
+          .addMixIn(Timed.class, UnhashedTimestamps.class)
           .writer(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
 
   private ResponseContentTag() {}
@@ -46,20 +82,33 @@ public final class ResponseContentTag {
    */
   public static Response.ResponseBuilder conditionalResponse(
       Timed body, @Nullable String knownAt, HttpHeaders headers) {
-    String tag = of(body, knownAt, headers.getHeaderString(ApiVersionFallbacks.HEADER));
+    ByteArrayOutputStream json = new ByteArrayOutputStream(INITIAL_SIZE);
+    String tag = write(body, knownAt, headers.getHeaderString(ApiVersionFallbacks.HEADER), json);
     String ifNoneMatch = headers.getHeaderString(HttpHeaders.IF_NONE_MATCH);
     boolean same =
         ifNoneMatch != null
             && Arrays.stream(ifNoneMatch.split(",")).map(String::strip).anyMatch(tag::equals);
-    return (same ? Response.notModified() : Response.ok(body)).header(HEADER, tag);
+    return (same
+            ? Response.notModified()
+            : Response.ok(new SerialisedResponse(ByteString.of(json.toByteArray()))))
+        .header(HEADER, tag);
   }
 
-  private static String of(Timed body, @Nullable String knownAt, @Nullable String apiVersion) {
+  /** Serialises the response and returns its tag. A case is large, so one pass does both. */
+  static String write(
+      Timed body, @Nullable String knownAt, @Nullable String apiVersion, OutputStream to) {
+    LocalDate version =
+        apiVersion == null ? ApiVersionFallbacks.FIRST : LocalDate.parse(apiVersion);
     try {
-      byte[] all = WRITER.writeValueAsBytes(Arrays.asList(knownAt, apiVersion, body));
-      return '"' + ByteString.of(all).sha256().hex() + '"';
-    } catch (JsonProcessingException e) {
+      MessageDigest hash = MessageDigest.getInstance("SHA-256");
+      hash.update(WRITER.writeValueAsBytes(Arrays.asList(knownAt, apiVersion)));
+      JsonSerialisation.forVersion(WRITER, ApiVersionFallbacks.TODAY, version)
+          .writeValue(new DigestOutputStream(to, hash), body);
+      return '"' + HexFormat.of().formatHex(hash.digest()) + '"';
+    } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("SHA-256 is not available in this JVM", e);
     }
   }
 }

@@ -60,6 +60,10 @@ public class JsonMessageBodyProvider
       MultivaluedMap<String, Object> headers,
       OutputStream to)
       throws IOException {
+    if (answer instanceof SerialisedResponse serialised) {
+      to.write(serialised.json().array());
+      return;
+    }
     Object named = headers.getFirst(ApiVersionFallbacks.HEADER);
     LocalDate apiVersion =
         named == null ? ApiVersionFallbacks.FIRST : LocalDate.parse(named.toString());

@@ -47,9 +47,13 @@ public final class JsonSerialisation {
 
   /** Returns a writer that uses only the codes of the given API version. */
   static ObjectWriter writerFor(ApiVersionFallbacks fallbacks, LocalDate apiVersion) {
-    return MAPPER
-        .writer()
-        .withAttribute(ClientVersion.class, new ClientVersion(fallbacks, apiVersion));
+    return forVersion(MAPPER.writer(), fallbacks, apiVersion);
+  }
+
+  /** Restricts a writer of a copy of {@link #MAPPER} to the codes of the given API version. */
+  public static ObjectWriter forVersion(
+      ObjectWriter writer, ApiVersionFallbacks fallbacks, LocalDate apiVersion) {
+    return writer.withAttribute(ClientVersion.class, new ClientVersion(fallbacks, apiVersion));
   }
 
   private static SimpleModule domainModule() {

@@ -7,6 +7,16 @@ import java.util.Map;
 
 /** Converts Java names to their kebab-case wire format. */
 public final class WireCodes {
+  private static final ClassValue<String> OF_CLASS =
+      new ClassValue<>() {
+        @Override
+        protected String computeValue(Class<?> type) {
+          return type.getSimpleName()
+              .replaceAll("(?<=[a-z])(?=[A-Z])", "-")
+              .toLowerCase(Locale.ROOT);
+        }
+      };
+
   private WireCodes() {}
 
   /** Converts {@code NOT_SET} to {@code not-set}. */
@@ -16,7 +26,7 @@ public final class WireCodes {
 
   /** Converts {@code ReviewOpened} to {@code review-opened}. */
   public static String of(Class<?> type) {
-    return type.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
+    return OF_CLASS.get(type);
   }
 
   /** Converts an enum constant or a class. */
