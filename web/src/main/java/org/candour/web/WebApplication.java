@@ -11,8 +11,6 @@ import org.candour.http.PublicUrl;
 import org.candour.http.ResourceScanner;
 import org.candour.web.common.CsrfCookie;
 import org.eclipse.krazo.Properties;
-import org.eclipse.krazo.bootstrap.DefaultConfigProvider;
-import org.eclipse.krazo.forms.FormMethodOverwriteFilter;
 
 /**
  * The Jakarta REST application for the web pages. Every {@code @Path} or {@code @Provider} class in
@@ -32,8 +30,6 @@ public class WebApplication extends Application {
    */
   @Override
   public Map<String, Object> getProperties() {
-    // Even when disabled, this filter would be created for each request, scanning every JAR.
-    DefaultConfigProvider.PROVIDERS.remove(FormMethodOverwriteFilter.class);
     return Map.of(
         Csrf.CSRF_PROTECTION,
         Csrf.CsrfOptions.IMPLICIT,

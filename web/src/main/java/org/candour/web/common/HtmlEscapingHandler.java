@@ -30,8 +30,15 @@ public final class HtmlEscapingHandler implements ReferenceInsertionEventHandler
 
   /** Replaces the five HTML special characters with character references. */
   public static String escape(String text) {
-    StringBuilder out = new StringBuilder(text.length() + 16);
-    for (int i = 0; i < text.length(); i++) {
+    int plain = 0;
+    while (plain < text.length() && isPlain(text.charAt(plain))) {
+      plain++;
+    }
+    if (plain == text.length()) {
+      return text;
+    }
+    StringBuilder out = new StringBuilder(text.length() + 16).append(text, 0, plain);
+    for (int i = plain; i < text.length(); i++) {
       char c = text.charAt(i);
       switch (c) {
         case '&' -> out.append("&amp;");
@@ -44,5 +51,9 @@ public final class HtmlEscapingHandler implements ReferenceInsertionEventHandler
       }
     }
     return out.toString();
+  }
+
+  private static boolean isPlain(char c) {
+    return c > '>' || c == ' ' || (c > '\'' && c < '<');
   }
 }

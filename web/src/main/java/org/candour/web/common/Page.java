@@ -58,22 +58,27 @@ public record Page(
 
   /** Returns the URL of the partnership's calendar of non-working days. */
   public String calendar() {
-    return home.replaceFirst("/work$", "/calendar");
+    return besideHome("/calendar");
   }
 
   /** Returns the URL of the case search. */
   public String find() {
-    return home.replaceFirst("/work$", "/cases");
+    return besideHome("/cases");
   }
 
   /** Returns the URL of the user's email preferences. */
   public String mail() {
-    return home.replaceFirst("/work$", "/mail");
+    return besideHome("/mail");
   }
 
   /** Returns the URL of the user's account page. */
   public String account() {
-    return home.replaceFirst("/work$", MenuSection.ACCOUNT.path());
+    return besideHome(MenuSection.ACCOUNT.path());
+  }
+
+  private String besideHome(String path) {
+    String work = MenuSection.WORK.path();
+    return home.endsWith(work) ? home.substring(0, home.length() - work.length()) + path : home;
   }
 
   /** Returns a copy with no menu or breadcrumbs, for a user who has only this page to deal with. */

@@ -3,10 +3,10 @@ package org.candour.web.common.savedforms;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.candour.application.auth.SavedForm;
 import org.candour.application.auth.SavedFormService.Purpose;
@@ -51,9 +51,10 @@ public class FormInputRestorer {
    *
    * @param done whether the action succeeded; if not, and the page shows the form again, the input
    *     is saved and restored at that URL
+   * @param setCookie receives any {@code Set-Cookie} header for the response
    */
   public String addBackUrl(
-      String page, boolean done, HttpServletRequest request, HttpServletResponse response) {
+      String page, boolean done, HttpServletRequest request, Consumer<String> setCookie) {
     String here = request.getRequestURI();
     if (!request.getMethod().equals("POST") || !BACK_URL_PATHS.matcher(here).lookingAt()) {
       return page;
@@ -61,7 +62,7 @@ public class FormInputRestorer {
     boolean written = !done && RefilledForm.containsForm(page, here);
     Optional<SavedForms.SavedFormLink> kept =
         written ? this.savedForms.saveForBack(Purpose.GIVEN_BACK, request) : Optional.empty();
-    kept.ifPresent(way -> response.addHeader("Set-Cookie", way.cookie()));
+    kept.ifPresent(way -> setCookie.accept(way.cookie()));
     return written && kept.isEmpty() // not saved, so leave the browser able to resubmit
         ? page
         : page.replace(

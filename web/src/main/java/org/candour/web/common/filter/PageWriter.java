@@ -1,0 +1,80 @@
+package org.candour.web.common.filter;
+
+import jakarta.inject.Inject;
+import jakarta.mvc.Models;
+import jakarta.mvc.MvcContext;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.ext.MessageBodyWriter;
+import jakarta.ws.rs.ext.Provider;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import org.candour.application.auth.SessionLimits;
+import org.candour.web.common.CsrfField;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.SessionExpiryView;
+import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.savedforms.EditFormStamper;
+import org.candour.web.common.savedforms.FormInputRestorer;
+import org.candour.web.sandbox.note.SandboxBanner;
+import org.eclipse.krazo.engine.Viewable;
+
+/**
+ * Renders a controller's Velocity template, with any saved form input for the page. It replaces
+ * Krazo's writer, which scans every JAR twice for each page and then writes it a byte at a time.
+ */
+@Provider
+@Produces(MediaType.WILDCARD)
+public class PageWriter implements MessageBodyWriter<Viewable> {
+  @Inject TemplateRenderer templates;
+  @Inject MvcContext mvc;
+  @Inject SessionLimits limits;
+  @Inject PageClock clock;
+  @Inject FormInputRestorer restorer;
+  @Inject Models models;
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  HttpServletRequest request;
+
+  @Override
+  public boolean isWriteable(
+      Class<?> type, Type generic, Annotation[] annotations, MediaType media) {
+    return type == Viewable.class;
+  }
+
+  @Override
+  public void writeTo(
+      Viewable view,
+      Class<?> type,
+      Type generic,
+      Annotation[] annotations,
+      MediaType media,
+      MultivaluedMap<String, Object> headers,
+      OutputStream to)
+      throws IOException {
+    Map<String, Object> model = new HashMap<>(models.asMap());
+    model.put("csrf", new CsrfField(mvc.getCsrf().getName(), mvc.getCsrf().getToken()));
+    model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
+    model.put("sandbox", SandboxBanner.of(request));
+    boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
+    String page =
+        restorer.refill(
+            EditFormStamper.stamp(templates.render(view.getView(), model), done, request), request);
+    page =
+        restorer.addBackUrl(
+            page, done, request, cookie -> headers.add(HttpHeaders.SET_COOKIE, cookie));
+    headers.putSingle(HttpHeaders.CONTENT_TYPE, media.withCharset(StandardCharsets.UTF_8.name()));
+    to.write(page.getBytes(StandardCharsets.UTF_8));
+  }
+}
