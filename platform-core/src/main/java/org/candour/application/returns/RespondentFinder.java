@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.candour.application.organisations.Contact;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
@@ -14,6 +15,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Authority;
 
@@ -22,6 +24,7 @@ final class RespondentFinder {
   private final RequestContext request;
   private final PartnershipData.Loaded loaded;
   private final Authority authority;
+  private final Function<PersonId, AccessDecision> access;
   private final Map<String, List<Contact>> contacts;
 
   RespondentFinder(RequestContext request, CaseRow row) {
@@ -29,6 +32,7 @@ final class RespondentFinder {
     this.loaded = request.data().caseFile(row, request.now());
     this.authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
+    this.access = Engine.accessChecker(loaded.caseFile(), loaded.assessment());
     this.contacts = Contact.byAgency(request);
   }
 
@@ -40,7 +44,7 @@ final class RespondentFinder {
         all.stream()
             .filter(contact -> !contact.invited())
             .filter(contact -> authority.partnershipWidePost(contact.person()).isEmpty())
-            .filter(contact -> hasAccess(loaded.caseFile(), contact.person()))
+            .filter(contact -> access.apply(contact.person()).open())
             .sorted(Comparator.comparing(contact -> !lead.equals(Optional.of(contact.person()))))
             .toList(),
         invitees(agency).stream().filter(invitee -> gainsAccess(agency, invitee.person())).toList(),

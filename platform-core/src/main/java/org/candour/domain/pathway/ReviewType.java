@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Field;
@@ -177,6 +178,15 @@ public record ReviewType(
   /** Returns the step and all its direct and indirect successors. */
   public Set<String> from(String step) {
     return StepList.of(steps).from(step);
+  }
+
+  /**
+   * Returns a value that depends on nothing but the steps, computing it on first use.
+   *
+   * @param kind identifies the value
+   */
+  public <T> T derivedFromSteps(Class<T> kind, Supplier<T> derivation) {
+    return StepList.of(steps).derived(kind, derivation);
   }
 
   /** Whether one step comes before another, directly or through further steps. */

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * An immutable list of steps in framework order, indexed by id because evaluating a case looks up
@@ -30,6 +31,8 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
 
   /** The direct successors of each step. */
   private final Map<String, Set<String>> next = new HashMap<>();
+
+  private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
   private StepList(List<Step> steps) {
     this.steps = List.copyOf(steps);
@@ -114,6 +117,10 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
   /** Returns the step and all its direct and indirect successors. */
   Set<String> from(String step) {
     return from.computeIfAbsent(step, this::collectSuccessors);
+  }
+
+  <T> T derived(Class<T> kind, Supplier<T> derivation) {
+    return kind.cast(derived.computeIfAbsent(kind, unused -> derivation.get()));
   }
 
   private Set<String> collectSuccessors(String step) {

@@ -1,12 +1,16 @@
 package org.candour.domain.tenancy;
 
+import java.util.regex.Pattern;
+
 /**
  * The id of a partnership (tenant). It is resolved when a request arrives and passed explicitly to
  * every call.
  */
 public record PartnershipId(String value) {
+  private static final Pattern SLUG = Pattern.compile("[a-z][a-z0-9-]{1,39}");
+
   public PartnershipId {
-    if (!value.matches("[a-z][a-z0-9-]{1,39}")) {
+    if (!SLUG.matcher(value).matches()) {
       throw new IllegalArgumentException("a partnership id is a short slug");
     }
   }

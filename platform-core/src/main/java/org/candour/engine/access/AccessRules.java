@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
@@ -42,8 +43,20 @@ import org.candour.engine.validation.Authority;
 public record AccessRules(CaseFile caseFile, Assessment whole) {
 
   public AccessDecision of(PersonId person) {
-    LocalDate day = LondonTime.dayOf(whole.about());
+    return decisions().apply(person);
+  }
+
+  /** Decides for any number of people, finding the case's parties at most once. */
+  public Function<PersonId, AccessDecision> decisions() {
     AccessRecord record = AccessRecord.of(caseFile.journal());
+    List<Party> current = new LazyList<>(() -> List.copyOf(currentParties(record)));
+    List<Party> legacy = new LazyList<>(() -> new LegacyAgencyAccess(caseFile).all().toList());
+    return person -> decide(person, record, current, legacy);
+  }
+
+  private AccessDecision decide(
+      PersonId person, AccessRecord record, List<Party> current, List<Party> legacy) {
+    LocalDate day = LondonTime.dayOf(whole.about());
     if (record.excluded().containsKey(person)
         || caseFile.appointmentsAt(whole.about()).heldBy(person, day).isEmpty()) {
       return AccessDecision.denied();
@@ -52,11 +65,12 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     Authority authority =
         Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
     return authority.partnershipWidePost(person).isPresent()
-        ? new AccessDecision(true, new LazyList<>(() -> reasons(person, day, record)))
-        : new AccessDecision(reasons(person, day, record));
+        ? new AccessDecision(true, new LazyList<>(() -> reasons(person, day, current, legacy)))
+        : new AccessDecision(reasons(person, day, current, legacy));
   }
 
-  private List<AccessReason> reasons(PersonId person, LocalDate day, AccessRecord record) {
+  private List<AccessReason> reasons(
+      PersonId person, LocalDate day, List<Party> current, List<Party> legacy) {
     AccessProfile profile =
         AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
     Map<String, AccessReason> grounds = new LinkedHashMap<>();
@@ -69,9 +83,9 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
             add(grounds, new AccessReason(party.why(), false, party.until()));
           }
         };
-    currentParties(record).forEach(addIfMember);
+    current.forEach(addIfMember);
     if (grounds.isEmpty()) { // checked last, as it needs a second assessment
-      new LegacyAgencyAccess(caseFile).all().forEach(addIfMember);
+      legacy.forEach(addIfMember);
     }
     return List.copyOf(grounds.values());
   }

@@ -170,7 +170,12 @@ public record ReviewStatus(
   }
 
   public Optional<StepStatus> step(String id) {
-    return steps.stream().filter(s -> s.step().id().equals(id)).findFirst();
+    for (StepStatus status : steps) {
+      if (status.step().id().equals(id)) {
+        return Optional.of(status);
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -188,7 +193,9 @@ public record ReviewStatus(
                 : Stream.empty());
     return Stream.concat(
             earlier.flatMap(id -> step(id).flatMap(StepStatus::met).stream()).map(EventTime::day),
-            Stream.ofNullable(namedOn.get(owner.replaceFirst("^agency:", "")))
+            Stream.ofNullable(
+                    namedOn.get(
+                        owner.startsWith("agency:") ? owner.substring("agency:".length()) : owner))
                 .filter(day -> step.owner() instanceof Owner.EachInvolvedAgency))
         .reduce(opened.day(), (a, b) -> b.isAfter(a) ? b : a);
   }

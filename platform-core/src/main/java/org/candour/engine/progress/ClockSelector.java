@@ -34,7 +34,8 @@ record ClockSelector(ReviewStatus review, Instant now) {
     List<Step> all = review.type().steps();
     List<String> ids = all.stream().map(Step::id).toList();
     int from = 0;
-    for (Map.Entry<String, List<Step>> clock : clocks().entrySet()) {
+    for (Map.Entry<String, List<Step>> clock :
+        PathwayOutline.of(review.type()).clocks().entrySet()) {
       List<Step> steps = clock.getValue();
       int until = Math.max(from, ids.indexOf(steps.get(steps.size() - 1).id()) + 1);
       List<Step> covered = all.subList(from, until);
@@ -48,23 +49,23 @@ record ClockSelector(ReviewStatus review, Instant now) {
   }
 
   /** Returns the steps of each clock, by its caption. */
-  private Map<String, List<Step>> clocks() {
-    ReviewType type = review.type();
+  static Map<String, List<Step>> clocks(ReviewType type) {
     Map<String, List<Step>> clocks = new LinkedHashMap<>();
     for (Step step : type.steps()) {
       step.labels()
           .clock()
           .ifPresent(caption -> clocks.computeIfAbsent(caption, c -> new ArrayList<>()).add(step));
     }
-    return clocks.isEmpty() && !StageCalculator.declaresStages(type) ? inferredClocks() : clocks;
+    return clocks.isEmpty() && !StageCalculator.declaresStages(type)
+        ? inferredClocks(type)
+        : clocks;
   }
 
   /**
    * Infers the clocks of a framework that names neither stages nor clocks: one from the referral to
    * the decision and its notices, and one of several months from the decision.
    */
-  private Map<String, List<Step>> inferredClocks() {
-    ReviewType type = review.type();
+  private static Map<String, List<Step>> inferredClocks(ReviewType type) {
     List<Step.Decision> decisions = ReviewOutcome.mainDecisions(type);
     List<Step> following =
         type.steps().stream()

@@ -28,7 +28,9 @@ public record ReviewOutcome(
    */
   static Optional<ReviewOutcome> of(ReviewStatus review) {
     List<StepStatus> main =
-        mainDecisions(review.type()).stream().flatMap(d -> review.step(d.id()).stream()).toList();
+        PathwayOutline.of(review.type()).mainDecisions().stream()
+            .flatMap(d -> review.step(d.id()).stream())
+            .toList();
     boolean ruledOut =
         !main.isEmpty() && main.stream().allMatch(step -> step.state() == State.NOT_ASKED);
     return (ruledOut ? review.steps() : main)

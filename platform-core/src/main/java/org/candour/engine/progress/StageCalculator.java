@@ -1,6 +1,7 @@
 package org.candour.engine.progress;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -96,22 +97,27 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
         .findFirst();
   }
 
-  private List<Group> groups() {
-    ReviewType type = review.type();
+  static Map<Stage, List<Step>> stepsByStage(ReviewType type) {
     boolean declared = declaresStages(type);
     List<Step.Decision> decisions = declared ? List.of() : ReviewOutcome.mainDecisions(type);
     Map<Stage, List<Step>> byStage = new TreeMap<>(Comparator.comparingInt(Stage::position));
     for (Step step : type.steps()) {
-      (declared ? step.labels().stage() : inferredStage(step, decisions))
+      (declared ? step.labels().stage() : inferredStage(type, step, decisions))
           .ifPresent(stage -> byStage.computeIfAbsent(stage, s -> new ArrayList<>()).add(step));
     }
+    return Collections.unmodifiableMap(byStage);
+  }
+
+  private List<Group> groups() {
     List<Group> groups = new ArrayList<>();
-    byStage.forEach(
-        (stage, steps) -> {
-          List<StepStatus> known =
-              steps.stream().flatMap(s -> review.step(s.id()).stream()).toList();
-          groups.add(new Group(stage.name(), known, known.size() < steps.size()));
-        });
+    PathwayOutline.of(review.type())
+        .stages()
+        .forEach(
+            (stage, steps) -> {
+              List<StepStatus> known =
+                  steps.stream().flatMap(s -> review.step(s.id()).stream()).toList();
+              groups.add(new Group(stage.name(), known, known.size() < steps.size()));
+            });
     return groups;
   }
 
@@ -119,7 +125,8 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
    * Places a step of a framework that names no stages: agencies answer, a decision is made and
    * endorsed, and whatever depends on the option chosen is the review.
    */
-  private Optional<Stage> inferredStage(Step step, List<Step.Decision> decisions) {
+  private static Optional<Stage> inferredStage(
+      ReviewType type, Step step, List<Step.Decision> decisions) {
     if (decisions.isEmpty()) {
       return Optional.empty();
     }
@@ -128,7 +135,6 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
         || (step instanceof Step.Endorsement endorsement && ids.contains(endorsement.of()))) {
       return Optional.of(DECISION);
     }
-    ReviewType type = review.type();
     boolean dependsOnOption =
         type.steps().stream()
             .filter(

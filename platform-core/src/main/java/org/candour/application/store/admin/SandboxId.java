@@ -1,5 +1,6 @@
 package org.candour.application.store.admin;
 
+import java.util.regex.Pattern;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -8,13 +9,14 @@ import org.candour.domain.tenancy.PartnershipId;
  */
 public final class SandboxId {
   private static final String SUFFIX = "-sandbox";
+  private static final Pattern SANDBOX = Pattern.compile(".+" + SUFFIX + "(-[0-9]+)?");
   private static final int MAX_LENGTH = 40;
 
   private SandboxId() {}
 
   /** Returns whether this is a sandbox id. No other partnership has an id of this form. */
   public static boolean isSandbox(PartnershipId partnership) {
-    return partnership.value().matches(".+" + SUFFIX + "(-[0-9]+)?");
+    return SANDBOX.matcher(partnership.value()).matches();
   }
 
   /**
