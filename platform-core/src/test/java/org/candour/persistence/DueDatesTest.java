@@ -103,6 +103,28 @@ class DueDatesTest {
   }
 
   @Test
+  void gives_the_earliest_rows_of_several_owners_whether_or_not_all_fit(TestStore db) {
+    List<DueRow> rows = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      rows.add(owed("lead", 3 * i));
+      rows.add(owed("chair", 3 * i + 1));
+      rows.add(owed("clerk", 3 * i + 2));
+    }
+    replace(db, db.openCase(db.here()), rows);
+    DueFilter filter = DueFilter.all().owedBy(Set.of("lead", "chair"));
+    List<DueRow> theirs =
+        rows.stream().filter(row -> !row.responsibleParty().equals("clerk")).toList();
+
+    for (int most : new int[] {40, 60, 61}) {
+      assertEquals(
+          theirs.subList(0, Math.min(most, 60)),
+          db.get(tx -> tx.dueDates().next(db.here(), TestStore.ALL, filter, 0, most)).stream()
+              .map(DueItem::row)
+              .toList());
+    }
+  }
+
+  @Test
   void is_empty_for_a_user_who_owes_nothing(TestStore db) {
     replace(db, db.openCase(db.here()), List.of(due("a", 0)));
     DueFilter nobody = DueFilter.all().owedBy(Set.of());

@@ -143,6 +143,25 @@ class ProgressRepositoryTest {
   }
 
   @Test
+  void gives_the_first_tasks_of_several_owners_whether_or_not_all_fit(TestStore db) {
+    List<OpenTaskRow> tasks =
+        List.of(
+            task("a", "post:manager", Kind.APPROVAL, Optional.of(NOW)),
+            task("b", "agency:police", Kind.APPROVAL, Optional.of(NOW.plusSeconds(1))),
+            task("c", "agency:police", Kind.APPROVAL, Optional.of(NOW.plusSeconds(2))),
+            task("d", "post:chair", Kind.APPROVAL, Optional.of(NOW)));
+    store(db, db.openCase(db.here()), List.of(REVIEW), tasks);
+    AccessScope both = TestStore.ALL.owing(Set.of("post:manager", "agency:police"));
+
+    for (int most : new int[] {2, 3, 4}) {
+      List<OpenTaskItem> found = ask(db, progress -> progress.approvals(db.here(), both, most));
+      assertThat(found)
+          .extracting(OpenTaskItem::row)
+          .isEqualTo(tasks.subList(0, Math.min(most, 3)));
+    }
+  }
+
+  @Test
   void the_home_page_reads_no_more_rows_when_there_are_more_cases(TestStore db) {
     addCases(db, 0, 300);
     long few = rowsRead(db);

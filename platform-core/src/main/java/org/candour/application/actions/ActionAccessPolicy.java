@@ -96,12 +96,7 @@ public record ActionAccessPolicy(RequestContext request) {
         request.caller().agencies().stream()
             .filter(agency -> authority.represents(request.person(), agency))
             .collect(Collectors.toSet());
-    AccessProfile profile =
-        Engine.accessProfile(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now());
+    AccessProfile profile = request.accessProfile();
     return new ActionAccessScope(
         profile.person(),
         profile.everyCase().isPresent(),

@@ -18,6 +18,23 @@ public record HomeService(QueryRunner queries) {
     return queries.read(user, request -> HomeQuery.of(request).view());
   }
 
+  /** The home page with everything that needs the user's attention. */
+  public record WithAttention(HomeView view, Attention attention) {}
+
+  /** Returns the whole home page, read in one transaction. */
+  public Optional<WithAttention> viewWithAttention(TenantUser user) {
+    return queries.read(
+        user,
+        request ->
+            new WithAttention(
+                HomeQuery.of(request).view(), Attention.of(request, queries.cache())));
+  }
+
+  /** Returns the minutes and agency returns that the user has to approve or change. */
+  public Optional<Attention.Approvals> documentApprovals(TenantUser user) {
+    return queries.read(user, Attention.Approvals::of);
+  }
+
   /** Returns what is waiting for the user's approval or confirmation. */
   public Optional<HomeView.Pending> approvals(TenantUser user) {
     return queries.read(user, request -> HomeQuery.of(request).pending(true));

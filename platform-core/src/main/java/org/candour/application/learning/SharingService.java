@@ -43,7 +43,8 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
     return queries.read(user, SharingService::awaiting).orElse(List.of());
   }
 
-  private static List<SharedLearning> awaiting(RequestContext request) {
+  /** The same, within a request. */
+  public static List<SharedLearning> awaiting(RequestContext request) {
     Set<String> agencies = new SharedLearningReader(request).responsibleFor();
     return read(request, repository(request).casesAwaiting(request.partnership(), agencies))
         .stream()

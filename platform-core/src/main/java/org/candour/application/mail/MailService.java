@@ -13,6 +13,7 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -32,7 +33,12 @@ public record MailService(CommandRunner runner, QueryRunner queries) {
    * users.
    */
   public int failed(TenantUser user) {
-    return queries.read(user, request -> new MailViewBuilder(request).failed()).orElse(0);
+    return queries.read(user, MailService::failed).orElse(0);
+  }
+
+  /** The same, within a request. */
+  public static int failed(RequestContext request) {
+    return new MailViewBuilder(request).failed();
   }
 
   /** Changes the caller's email preference or retries a failed email. */

@@ -10,9 +10,12 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
+import org.candour.application.store.Ids;
 import org.candour.application.store.MeetingRow;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.minutes.DraftMinutesRepository;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.engine.meetings.MinutesStatus;
 
 /** Commands and queries on meeting minutes. */
 public record MinutesService(CommandRunner runner, QueryRunner queries) {
@@ -32,18 +35,18 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
 
   /** Returns the minutes that await the caller. */
   public List<MinutesView.Waiting> waiting(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request ->
-                request
-                    .tx()
-                    .repository(DraftMinutesRepository.class)
-                    .assignedTo(request.partnership(), user.person())
-                    .stream()
-                    .map(row -> waiting(request, row))
-                    .toList())
-        .orElse(List.of());
+    return queries.read(user, MinutesService::waiting).orElse(List.of());
+  }
+
+  /** The same, within a request. */
+  public static List<MinutesView.Waiting> waiting(RequestContext request) {
+    return request
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .assignedTo(request.partnership(), request.person())
+        .stream()
+        .map(row -> waiting(request, row))
+        .toList();
   }
 
   private static MinutesView.Waiting waiting(RequestContext request, MeetingRow row) {
@@ -52,7 +55,14 @@ public record MinutesService(CommandRunner runner, QueryRunner queries) {
         request.bodyName(row.body()),
         row.meeting(),
         row.starts(),
-        new MinutesViewBuilder(request, row.body(), row.meeting()).status().waiting().isEmpty());
+        MinutesStatus.in(
+                row.meeting(),
+                request
+                    .data()
+                    .withoutPersonalValues(
+                        JournalSubject.ofBody(row.body()), Ids.ofBody(row.body())))
+            .waiting()
+            .isEmpty());
   }
 
   /** Edits, sends, confirms or returns the minutes. */

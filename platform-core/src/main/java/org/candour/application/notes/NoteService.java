@@ -17,7 +17,6 @@ import org.candour.domain.journal.RetentionEvent.RetentionEnded;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
 import org.candour.proof.ByteString;
 
 /**
@@ -130,13 +129,7 @@ public record NoteService(QueryRunner queries) {
 
   /** Returns the caller's open tasks within an existing request. */
   public static List<PrivateTask> tasks(RequestContext request) {
-    AccessScope scope =
-        AccessScope.of(
-            Engine.accessProfile(
-                request.data().history(),
-                request.data().appointments(),
-                request.person(),
-                request.now()));
+    AccessScope scope = AccessScope.of(request.accessProfile());
     return request
         .tx()
         .repository(NoteRepository.class)

@@ -20,6 +20,7 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
+import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -47,14 +48,14 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
 
   /** How many accounts are waiting for this user's decision; 0 outside the business unit. */
   public int accountsToConfirm(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request ->
-                request.caller().inBusinessUnit()
-                    ? PartnershipJournal.of(request).roster().pendingAccounts().size()
-                    : 0)
-        .orElse(0);
+    return queries.read(user, PeopleService::accountsToConfirm).orElse(0);
+  }
+
+  /** The same, within a request. */
+  public static int accountsToConfirm(RequestContext request) {
+    return request.caller().inBusinessUnit() && request.data().hasAccountRequests()
+        ? PartnershipJournal.of(request).roster().pendingAccounts().size()
+        : 0;
   }
 
   /** Executes a command on the partnership's people. */

@@ -213,7 +213,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
   }
 
   /** Returns the entries that sent the draft back for changes, matched by text hash. */
-  private List<JournalEntry> returned(DraftRow draft) {
+  List<JournalEntry> returned(DraftRow draft) {
     Set<String> sent =
         store().revisions(partnership(), draft.id()).stream()
             .filter(revisionRow -> revisionRow.kind() == RevisionRow.Kind.SENT)

@@ -9,6 +9,8 @@ import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.policy.DraftRow;
 import org.candour.application.store.policy.PolicyText;
 
@@ -23,6 +25,14 @@ public record DraftService(CommandRunner runner, QueryRunner queries) {
   /** Returns the open draft, or empty if there is none or the user may not see it. */
   public Optional<DraftView> open(TenantUser user) {
     return read(user, drafts -> drafts.open().map(drafts::view));
+  }
+
+  /** Returns the open draft to the business unit, if an approver has returned it. */
+  public static Optional<DraftView> returned(RequestContext request, ReferenceDataCache cache) {
+    DraftQueries drafts = DraftQueries.of(request, cache);
+    return request.caller().inBusinessUnit()
+        ? drafts.open().filter(draft -> !drafts.returned(draft).isEmpty()).map(drafts::view)
+        : Optional.empty();
   }
 
   /** Returns a draft by id, while its text is retained. */

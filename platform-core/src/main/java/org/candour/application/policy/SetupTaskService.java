@@ -15,6 +15,15 @@ public record SetupTaskService(QueryRunner queries) {
     return queries.read(user, SetupTaskService::load).flatMap(left -> left);
   }
 
+  /** The same within a request, but empty unless the partnership started from a template. */
+  public static Optional<SetupTaskState> begun(RequestContext request) {
+    ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
+    return request.caller().inBusinessUnit()
+            && repository.template(request.partnership()).isPresent()
+        ? Optional.of(new SetupTaskState(true, repository.reviewedSentences(request.partnership())))
+        : Optional.empty();
+  }
+
   private static Optional<SetupTaskState> load(RequestContext request) {
     ProvisioningRepository repository = request.tx().repository(ProvisioningRepository.class);
     return request.caller().inBusinessUnit()

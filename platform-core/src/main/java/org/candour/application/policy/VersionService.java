@@ -106,7 +106,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
    * A cheap check that avoids loading the texts, since most partnerships have never withdrawn a
    * version.
    */
-  private static boolean mayHaveInheritedChanges(RequestContext request) {
+  public static boolean mayHaveInheritedChanges(RequestContext request) {
     FrameworkHistory history = request.data().history();
     return !history.withdrawn().isEmpty()
         && history.versions().stream()

@@ -33,6 +33,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
+import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.meetings.BodyFile;
@@ -53,7 +54,9 @@ public final class PartnershipData {
   private final WorkingCalendar calendar;
   private final Appointments appointments;
   private final boolean closed;
+  private final boolean hasAccountRequests;
   private final Map<String, Loaded> cases = new HashMap<>();
+  private final Map<List<Object>, AccessProfile> profiles = new HashMap<>();
   private final Set<String> created = new HashSet<>();
   private final Set<String> written = new HashSet<>();
   private final CaseJournalCache cache;
@@ -83,6 +86,7 @@ public final class PartnershipData {
     this.calendar = withMeetings(data.calendar(), calendarsRead(history.versions().stream()));
     this.appointments = data.appointments();
     this.closed = data.newest().closed();
+    this.hasAccountRequests = data.hasAccountRequests();
     this.names = Optional.of(data.names());
     this.reached = data.reached();
     this.contactDetails = data.reaches();
@@ -152,9 +156,20 @@ public final class PartnershipData {
     return appointments;
   }
 
+  /** Returns a person's access profile, which every list of a page needs again. */
+  AccessProfile accessProfile(PersonId person, java.time.Instant now) {
+    return profiles.computeIfAbsent(
+        List.of(person, now), key -> Engine.accessProfile(history, appointments, person, now));
+  }
+
   /** Returns whether the partnership is closed, and so read-only. */
   public boolean closed() {
     return closed;
+  }
+
+  /** Returns whether any account had asked to be confirmed when this transaction began. */
+  public boolean hasAccountRequests() {
+    return hasAccountRequests;
   }
 
   /** A journal with the hash at the head of its chain. */
@@ -166,6 +181,21 @@ public final class PartnershipData {
   }
 
   public Journal journal(JournalSubject subject, String id) {
+    if (subject.kind() == JournalSubject.Kind.CASE) {
+      return uncached(subject, id);
+    }
+    Journal sealed = referenceDataCache.sharedJournals().load(p, subject, id, tx.journals());
+    return sealed.entries().isEmpty() ? sealed : withPersonalValues(sealed, id);
+  }
+
+  /** Returns a body's or the partnership's entries as if every personal value had been erased. */
+  public List<JournalEntry> withoutPersonalValues(JournalSubject subject, String id) {
+    return JournalReader.withPersonalValues(
+        referenceDataCache.sharedJournals().load(p, subject, id, tx.journals()).entries(),
+        List.of());
+  }
+
+  private Journal uncached(JournalSubject subject, String id) {
     List<StoredEntry> stored = tx.journals().of(p, id);
     if (stored.isEmpty()) {
       return Journal.empty();
@@ -176,9 +206,12 @@ public final class PartnershipData {
   }
 
   private Journal journal(CaseRow row) {
-    Journal sealed = cache.load(p, row, tx.journals());
+    return withPersonalValues(cache.load(p, row, tx.journals()), row.id());
+  }
+
+  private Journal withPersonalValues(Journal sealed, String id) {
     return new Journal(
-        JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(p, row.id())),
+        JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(p, id)),
         sealed.head());
   }
 

@@ -3,8 +3,10 @@ package org.candour.application.request;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.candour.application.command.TenantUser;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
@@ -31,15 +33,18 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
    * it has been replaced since, {@link Caller} refuses it in the transaction that does the work.
    */
   public TenantUser signedIn(PartnershipId partnership, PersonId account) {
+    return signedIn(
+        partnership,
+        account,
+        () -> store.inIdempotentTransaction(tx -> tx.appointments().accounts(partnership)));
+  }
+
+  private TenantUser signedIn(
+      PartnershipId partnership, PersonId account, Supplier<Map<PersonId, PersonId>> accounts) {
     PersonId person =
         cache
             .lastKnownPerson(partnership, account)
-            .orElseGet(
-                () ->
-                    new PersonAccounts(
-                            store.inIdempotentTransaction(
-                                tx -> tx.appointments().accounts(partnership)))
-                        .personOf(account));
+            .orElseGet(() -> new PersonAccounts(accounts.get()).personOf(account));
     return new TenantUser(partnership, person, Optional.of(account));
   }
 
@@ -54,11 +59,22 @@ public record QueryRunner(Store store, ReferenceDataCache cache, InstantSource c
    * Resolves a user's roles without writing to the access log, for use when they made no request.
    */
   public Optional<Caller> resolveCaller(TenantUser user) {
+    return store.inIdempotentTransaction(tx -> resolveCaller(user, tx));
+  }
+
+  /** Resolves an account's roles in each partnership where it has any, without logging. */
+  public List<Caller> resolveCallers(PersonId account) {
     return store.inIdempotentTransaction(
-        tx -> {
-          Instant now = Clocks.now(clock, user.partnership(), tx);
-          return Caller.of(user, new PartnershipData(user.partnership(), tx, cache, now), now);
-        });
+        tx ->
+            tx.appointments().partnershipsOf(account).stream()
+                .map(id -> signedIn(id, account, () -> tx.appointments().accounts(id)))
+                .flatMap(user -> resolveCaller(user, tx).stream())
+                .toList());
+  }
+
+  private Optional<Caller> resolveCaller(TenantUser user, Store.Tx tx) {
+    Instant now = Clocks.now(clock, user.partnership(), tx);
+    return Caller.of(user, new PartnershipData(user.partnership(), tx, cache, now), now);
   }
 
   /** Runs a query. Empty if the partnership does not exist or the user has no role in it. */

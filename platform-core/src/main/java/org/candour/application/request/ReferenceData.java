@@ -24,6 +24,7 @@ import org.candour.engine.people.PersonAccounts;
  * @param webhooks the registered webhooks
  * @param directory the named organisations, which every version in the history also knows
  * @param accounts the accounts that people have moved to
+ * @param hasAccountRequests whether any account has ever asked to be confirmed
  */
 record ReferenceData(
     PartnershipRepository.Newest newest,
@@ -36,4 +37,5 @@ record ReferenceData(
     Map<PersonId, PersonRow> reaches,
     List<WebhookRow> webhooks,
     Directory directory,
-    PersonAccounts accounts) {}
+    PersonAccounts accounts,
+    boolean hasAccountRequests) {}

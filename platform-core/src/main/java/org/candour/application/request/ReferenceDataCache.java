@@ -24,6 +24,7 @@ import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.framework.Mergers;
+import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.tenancy.PartnershipId;
@@ -45,6 +46,7 @@ public class ReferenceDataCache {
   private final Map<CalendarKey, WorkingCalendar> calendars = new ConcurrentHashMap<>();
   private final Map<PartnershipId, ReferenceData> lastRead = new ConcurrentHashMap<>();
   private final CaseJournalCache recentJournals = new CaseJournalCache();
+  private final SharedJournalCache sharedJournals = new SharedJournalCache();
   private final PolicyTextService texts;
 
   @Inject
@@ -94,7 +96,8 @@ public class ReferenceDataCache {
             ? cached.history()
             : history(partnership, withdrawn, tx);
     List<PersonRow> people = people(partnership, tx);
-    Directory directory = directory(partnership, tx);
+    List<StoredEntry> journal = tx.journals().of(partnership, Ids.ofPartnership(partnership));
+    Directory directory = directory(partnership, journal, tx);
     return new ReferenceData(
         newest,
         history.withOrganisations(directory.asAgencies()),
@@ -116,7 +119,8 @@ public class ReferenceDataCache {
             .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
         tx.repository(WebhookRepository.class).all(partnership),
         directory,
-        accounts(people));
+        accounts(people),
+        !ofKind(journal, AccountConfirmationRequested.class).isEmpty());
   }
 
   private static PersonAccounts accounts(List<PersonRow> people) {
@@ -135,13 +139,15 @@ public class ReferenceDataCache {
                     .filter(person -> data.names().containsKey(person.value())));
   }
 
-  private static Directory directory(PartnershipId partnership, Store.Tx tx) {
+  private static List<StoredEntry> ofKind(List<StoredEntry> journal, Class<?> event) {
+    String kind = StoredNames.of(event);
+    return journal.stream().filter(entry -> entry.kind().equals(kind)).toList();
+  }
+
+  private static Directory directory(
+      PartnershipId partnership, List<StoredEntry> all, Store.Tx tx) {
     String journal = Ids.ofPartnership(partnership);
-    String kind = StoredNames.of(OrganisationEvent.OrganisationRecorded.class);
-    List<StoredEntry> entries =
-        tx.journals().of(partnership, journal).stream()
-            .filter(entry -> entry.kind().equals(kind))
-            .toList();
+    List<StoredEntry> entries = ofKind(all, OrganisationEvent.OrganisationRecorded.class);
     return Directory.in(
         JournalReader.read(
             JournalSubject.ofPartnership(partnership.value()),
@@ -164,6 +170,10 @@ public class ReferenceDataCache {
   /** Returns the parser for published texts and drafts. */
   public PolicyTextService texts() {
     return texts;
+  }
+
+  SharedJournalCache sharedJournals() {
+    return sharedJournals;
   }
 
   CaseJournalCache recentJournals() {

@@ -13,6 +13,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.access.AccessDecision;
+import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 
@@ -30,6 +31,11 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
 
   public PersonId person() {
     return caller.who().person();
+  }
+
+  /** Returns the caller's roles, as far as they determine access to cases. */
+  public AccessProfile accessProfile() {
+    return data.accessProfile(person(), now);
   }
 
   /** Returns the access log that records the reads of this request. */

@@ -89,18 +89,18 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
    * approval.
    */
   public List<PendingReturnApproval> pendingApprovals(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request ->
-                request
-                    .tx()
-                    .repository(DraftReturnRepository.class)
-                    .approvalsInvolving(request.partnership(), user.person())
-                    .stream()
-                    .flatMap(row -> waiting(request, row).stream())
-                    .toList())
-        .orElse(List.of());
+    return queries.read(user, ReturnService::pendingApprovals).orElse(List.of());
+  }
+
+  /** The same, within a request. */
+  public static List<PendingReturnApproval> pendingApprovals(RequestContext request) {
+    return request
+        .tx()
+        .repository(DraftReturnRepository.class)
+        .approvalsInvolving(request.partnership(), request.person())
+        .stream()
+        .flatMap(row -> waiting(request, row).stream())
+        .toList();
   }
 
   private static Optional<PendingReturnApproval> waiting(

@@ -26,7 +26,6 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MeetingEvent;
 import org.candour.domain.journal.MinutesEvent;
-import org.candour.engine.Engine;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.MeetingRecorders;
 import org.candour.engine.validation.Authority;
@@ -40,12 +39,7 @@ import org.candour.engine.validation.Authority;
 public record SearchCandidates(RequestContext request) {
   /** The user's access, as list queries need it. */
   public AccessScope scope() {
-    return AccessScope.of(
-        Engine.accessProfile(
-            request.data().history(),
-            request.data().appointments(),
-            request.person(),
-            request.now()));
+    return AccessScope.of(request.accessProfile());
   }
 
   /** Every case that the user can open, the newest first. */

@@ -22,6 +22,7 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.application.store.Store;
@@ -80,12 +81,12 @@ public class WebhookService {
    * users.
    */
   public int failed(TenantUser user) {
-    return queries
-        .read(
-            user,
-            request ->
-                request.caller().inBusinessUnit() ? new WebhookViewBuilder(request).failed() : 0)
-        .orElse(0);
+    return queries.read(user, WebhookService::failed).orElse(0);
+  }
+
+  /** The same, within a request. */
+  public static int failed(RequestContext request) {
+    return request.caller().inBusinessUnit() ? new WebhookViewBuilder(request).failed() : 0;
   }
 
   /** Executes a webhook command. A newly generated secret appears only in this response. */

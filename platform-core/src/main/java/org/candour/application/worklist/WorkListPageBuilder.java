@@ -48,12 +48,17 @@ record WorkListPageBuilder(
   }
 
   static WorkListPageBuilder of(RequestContext request, ListRows.WorkFilter which) {
+    return of(request, which, new WorkListQueries(request).callerOwnerCodes());
+  }
+
+  static WorkListPageBuilder of(
+      RequestContext request, ListRows.WorkFilter which, Set<String> mine) {
     WorkListQueries lists = new WorkListQueries(request);
     AssignedActionQuery actions = new AssignedActionQuery(request);
     return new WorkListPageBuilder(
         lists,
         which,
-        lists.callerOwnerCodes(),
+        mine,
         Stream.concat(
                 actions.all().stream()
                     .map(

@@ -127,10 +127,16 @@ public record WorkListQueries(RequestContext request) {
         new PolicyApprovers(request).toApprove());
   }
 
-  /** Returns the first of the caller's own dated tasks and actions, with a capped total. */
+  /**
+   * Returns the first of the caller's own dated tasks and actions, with a capped total.
+   *
+   * @param scope the result of {@link #owingScope}
+   */
   public ListRows.Page<ListRows.WorkRow> firstTasks(AccessScope scope, int most) {
     return WorkListPageBuilder.of(
-            request, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL))
+            request,
+            new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
+            scope.responsibleParty())
         .firstTasks(scope, most);
   }
 

@@ -38,9 +38,27 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
     if (matchesNoOwner()) {
       return List.of();
     }
+    if (before == 0 && most > DueItem.PAGE && owners().size() > 1) {
+      List<DueItem> any = anyOfOwners(sql, most);
+      if (any.size() < most) {
+        return any;
+      }
+    }
     List<Object> values = new ArrayList<>();
     String text = rows(before, most, values);
     return sql.query(text, DueQuery::read, values);
+  }
+
+  /**
+   * Reads up to {@code most} of the owners' rows, not necessarily the earliest, and sorts them.
+   * Most people have fewer, and this costs far less than a query for each owner.
+   */
+  private List<DueItem> anyOfOwners(Sql sql, int most) {
+    List<Object> values = new ArrayList<>();
+    String rows =
+        "select * from due force index (due_owes)" + where(values) + ownerCondition(values);
+    values.add(most);
+    return sql.query(withCases(rows + " limit ?"), DueQuery::read, values);
   }
 
   Map<String, Instant> earliest(Sql sql, List<String> subjects) {
@@ -120,11 +138,13 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
             : fromOwnerIndex(before + most, values);
     values.add(most);
     values.add(before);
-    return "select d.*, c.reference, c.about from (select * from "
+    return withCases("select * from " + rows + ORDER + " offset ?");
+  }
+
+  private static String withCases(String rows) {
+    return "select d.*, c.reference, c.about from ("
         + rows
-        + ORDER
-        + " offset ?) d left join review_case c"
-        + " on c.partnership = d.partnership and c.id = d.subject"
+        + ") d left join review_case c on c.partnership = d.partnership and c.id = d.subject"
         + " order by d.due_at, d.subject, d.line";
   }
 

@@ -310,7 +310,8 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   /**
-   * Queries each owner's index range separately, because an IN list would be sorted in full.
+   * Returns the first tasks of the user's owner codes. If there are many, each owner's index range
+   * is queried separately, because an IN list would be sorted in full.
    *
    * @param indexOrder the order within a range. It must omit a column that the condition fixes, or
    *     MySQL sorts the range
@@ -322,6 +323,12 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       String indexOrder,
       String order,
       int most) {
+    if (scope.responsibleParty().size() > 1) {
+      List<OpenTaskItem> any = anyOwnTasks(partnership, scope, condition, order, most);
+      if (any.size() < most) {
+        return any;
+      }
+    }
     List<Object> values = new ArrayList<>();
     List<String> parts = new ArrayList<>();
     for (String owes : new TreeSet<>(scope.responsibleParty())) {
@@ -339,6 +346,22 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
     return parts.isEmpty()
         ? List.of()
         : tasks(String.join(" union all ", parts), order, most, values);
+  }
+
+  /** Reads up to {@code most} of the tasks, not necessarily the first, and sorts them. */
+  private List<OpenTaskItem> anyOwnTasks(
+      PartnershipId partnership, AccessScope scope, String condition, String order, int most) {
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
+    values.addAll(new TreeSet<>(scope.responsibleParty()));
+    String rows =
+        "select r.* from open_task r force index (open_task_owner) where r.partnership = ? and r.owes in ("
+            + Sql.placeholders(scope.responsibleParty())
+            + ") and "
+            + condition
+            + new CaseAccessSql(partnership, scope).and("r.subject", values)
+            + " limit ?";
+    values.add(most);
+    return tasks(rows, order, most, values);
   }
 
   private List<OpenTaskItem> tasks(String rows, String order, int most, List<Object> values) {

@@ -30,6 +30,7 @@ import org.candour.application.worklist.CaseListFilter;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.Northshire;
 import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,20 @@ class HomeServiceTest {
                 .reviews()
                 .overdueReturns())
         .isEqualTo(1);
+  }
+
+  @Test
+  void the_whole_page_is_one_transaction_that_reads_no_journal(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    asked(at);
+    HomeService home = at.casework().home();
+    home.viewWithAttention(at.who("manager"));
+
+    List<String> sent = StatementRecorder.during(() -> home.viewWithAttention(at.who("manager")));
+
+    // Each transaction begins by checking the version of the reference data.
+    assertThat(sent).filteredOn(sql -> sql.contains("max(version) from framework")).hasSize(1);
+    assertThat(sent).noneMatch(sql -> sql.contains("from personal_value")).hasSizeLessThan(26);
   }
 
   @Test

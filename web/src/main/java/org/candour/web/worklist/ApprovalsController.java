@@ -28,7 +28,7 @@ import org.candour.web.common.PageResponses;
 @RequestScoped
 public class ApprovalsController {
   @Inject Casework casework;
-  @Inject AttentionLinks attention;
+
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
   @Inject PageClock clock;
@@ -53,6 +53,12 @@ public class ApprovalsController {
         Page.of(caller, MenuSection.APPROVALS, "Approvals"),
         new ApprovalsPage(
             pending.approvals().stream().map(task -> TaskLine.of(task, caller, at)).toList(),
-            attention.approvals(caller, pending)));
+            AttentionLinks.approvals(
+                caller,
+                pending,
+                casework
+                    .home()
+                    .documentApprovals(caller.who())
+                    .orElseThrow(NotFoundException::new))));
   }
 }

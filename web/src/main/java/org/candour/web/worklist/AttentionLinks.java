@@ -3,17 +3,25 @@ package org.candour.web.worklist;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.home.Attention;
 import org.candour.application.home.HomeView;
+import org.candour.application.minutes.MinutesView;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.application.request.Caller;
-import org.candour.application.webhooks.WebhookService;
+import org.candour.application.returns.PendingReturnApproval;
 import org.candour.config.prose.PlainPolicy;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.reports.ReportTask;
+import org.candour.proof.ByteString;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -26,22 +34,25 @@ import org.candour.web.policy.tasks.OpenQuestions;
 @ApplicationScoped
 public class AttentionLinks {
   @Inject Casework casework;
-  @Inject WebhookService webhooks;
+
+  /** Describing a whole policy is slow, so it is done once for each partnership's framework. */
+  private final Map<PartnershipId, OpenSentences> openSentences = new ConcurrentHashMap<>();
+
+  /** The hashes of the questions that a framework leaves open. */
+  private record OpenSentences(Framework framework, List<ByteString> hashes) {}
 
   /** Returns everything for the home page: approvals first, then administration. */
-  List<Link> all(Caller caller, HomeView.Pending pending) {
+  List<Link> all(Caller caller, HomeView.Pending pending, Attention attention) {
     return Stream.of(
-            approvals(caller, pending),
+            approvals(caller, pending, attention.approvals()),
             accessRequests(caller, pending),
-            accounts(caller),
-            casework.sharing().awaiting(caller.who()).stream()
-                .map(SharedLearningLine::task)
-                .toList(),
-            returnedDrafts(caller),
-            versionsWithWithdrawnChanges(caller),
-            setupTasks(caller),
-            failedMail(caller),
-            failedWebhooks(caller))
+            accounts(caller, attention.accounts()),
+            attention.learning().stream().map(SharedLearningLine::task).toList(),
+            returnedDrafts(caller, attention.returnedDraft()),
+            attention.inheritedChanges() ? versionsWithWithdrawnChanges(caller) : List.<Link>of(),
+            setupTasks(caller, attention.setup()),
+            failedMail(caller, attention.failedMail()),
+            failedWebhooks(caller, attention.failedWebhooks()))
         .flatMap(List::stream)
         .toList();
   }
@@ -49,14 +60,15 @@ public class AttentionLinks {
   /**
    * Returns the reports, policy changes, minutes, meeting records and returns that await approval.
    */
-  List<Link> approvals(Caller caller, HomeView.Pending pending) {
+  static List<Link> approvals(
+      Caller caller, HomeView.Pending pending, Attention.Approvals documents) {
     return Stream.of(
             reports(caller, pending),
             drafts(caller, pending),
             policyVersion(caller, pending),
-            minutes(caller),
+            minutes(caller, documents.minutes()),
             meetingRecords(caller, pending),
-            returnApprovals(caller))
+            returnApprovals(caller, documents.returns()))
         .flatMap(List::stream)
         .toList();
   }
@@ -128,8 +140,7 @@ public class AttentionLinks {
   }
 
   /** Accounts that used an invitation link and have no access until they are confirmed. */
-  private List<Link> accounts(Caller caller) {
-    int waiting = caller.inBusinessUnit() ? casework.people().accountsToConfirm(caller.who()) : 0;
+  private static List<Link> accounts(Caller caller, int waiting) {
     return waiting == 0
         ? List.of()
         : List.of(
@@ -142,8 +153,8 @@ public class AttentionLinks {
   }
 
   /** Links to minutes awaiting confirmation or returned for changes. */
-  private List<Link> minutes(Caller caller) {
-    return casework.minutes().waiting(caller.who()).stream()
+  private static List<Link> minutes(Caller caller, List<MinutesView.Waiting> minutes) {
+    return minutes.stream()
         .map(
             waiting ->
                 Link.to(
@@ -157,8 +168,8 @@ public class AttentionLinks {
   }
 
   /** Links to agency returns in manager approval, shown to both the author and the manager. */
-  private List<Link> returnApprovals(Caller caller) {
-    return casework.returns().pendingApprovals(caller.who()).stream()
+  private static List<Link> returnApprovals(Caller caller, List<PendingReturnApproval> returns) {
+    return returns.stream()
         .map(
             pendingReturnApproval ->
                 Link.to(
@@ -177,21 +188,17 @@ public class AttentionLinks {
   }
 
   /** Links to a returned policy draft, shown to its authors until it is resubmitted. */
-  private List<Link> returnedDrafts(Caller caller) {
-    return (caller.inBusinessUnit()
-            ? casework.drafts().open(caller.who())
-            : Optional.<DraftView>empty())
-        .filter(draft -> draft.isBy(caller.who().person())).stream()
-            .flatMap(
-                draft ->
-                    ApprovalResponseFormatter.all(draft.returned(), draft.names()).stream()
-                        .limit(1))
-            .map(
-                says ->
-                    Link.to(
-                        "Your policy change was returned. " + says,
-                        Urls.of("p", caller.who().partnership().value(), "policy", "draft")))
-            .toList();
+  private static List<Link> returnedDrafts(Caller caller, Optional<DraftView> returned) {
+    return returned.filter(draft -> draft.isBy(caller.who().person())).stream()
+        .flatMap(
+            draft ->
+                ApprovalResponseFormatter.all(draft.returned(), draft.names()).stream().limit(1))
+        .map(
+            says ->
+                Link.to(
+                    "Your policy change was returned. " + says,
+                    Urls.of("p", caller.who().partnership().value(), "policy", "draft")))
+        .toList();
   }
 
   /**
@@ -215,8 +222,7 @@ public class AttentionLinks {
         .toList();
   }
 
-  private List<Link> failedMail(Caller caller) {
-    int failed = caller.inBusinessUnit() ? casework.mail().failed(caller.who()) : 0;
+  private static List<Link> failedMail(Caller caller, int failed) {
     return failed == 0
         ? List.of()
         : List.of(
@@ -225,8 +231,7 @@ public class AttentionLinks {
                 Urls.of("p", caller.who().partnership().value(), "mail") + "#not-sent"));
   }
 
-  private List<Link> failedWebhooks(Caller caller) {
-    int failed = caller.inBusinessUnit() ? webhooks.failed(caller.who()) : 0;
+  private static List<Link> failedWebhooks(Caller caller, int failed) {
     return failed == 0
         ? List.of()
         : List.of(
@@ -237,19 +242,27 @@ public class AttentionLinks {
                 Urls.of("p", caller.who().partnership().value(), "callbacks") + "#not-told"));
   }
 
+  @SuppressWarnings("ReferenceEquality") // a framework is parsed once, and is large to compare
+  private List<ByteString> openSentences(Caller caller) {
+    OpenSentences known = openSentences.get(caller.who().partnership());
+    if (known == null || known.framework() != caller.framework()) {
+      known =
+          new OpenSentences(
+              caller.framework(),
+              OpenQuestions.of(PlainPolicy.of(caller.framework()), Set.of()).sentences());
+      openSentences.put(caller.who().partnership(), known);
+    }
+    return known.hashes();
+  }
+
   /** Links to the remaining setup tasks of a partnership that started from a template. */
-  private List<Link> setupTasks(Caller caller) {
-    int open =
-        (caller.inBusinessUnit()
-                ? casework.setupTasks().of(caller.who())
-                : Optional.<SetupTaskState>empty())
-            .filter(SetupTaskState::begun)
-            .map(
-                setupTaskState ->
-                    OpenQuestions.of(
-                            PlainPolicy.of(caller.framework()), setupTaskState.acceptedUnchanged())
-                        .count())
-            .orElse(0);
+  private List<Link> setupTasks(Caller caller, Optional<SetupTaskState> setup) {
+    long open =
+        setup.map(SetupTaskState::acceptedUnchanged).stream()
+            .flatMap(
+                dismissed ->
+                    openSentences(caller).stream().filter(hash -> !dismissed.contains(hash)))
+            .count();
     return open == 0
         ? List.of()
         : List.of(

@@ -15,6 +15,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.command.TenantUser;
+import org.candour.application.home.HomeService;
 import org.candour.application.home.HomeView;
 import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
@@ -54,8 +55,11 @@ public class WorkController {
   }
 
   private Response home(TenantUser user) {
-    HomeView view = casework.home().view(user).orElseThrow(NotFoundException::new);
-    HomePage page = HomePage.of(view, attention.all(view.caller(), view.pending()));
+    HomeService.WithAttention home =
+        casework.home().viewWithAttention(user).orElseThrow(NotFoundException::new);
+    HomeView view = home.view();
+    HomePage page =
+        HomePage.of(view, attention.all(view.caller(), view.pending(), home.attention()));
     Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
     return view.caller().role() == PrimaryRole.REVIEWER
         ? pages.show(

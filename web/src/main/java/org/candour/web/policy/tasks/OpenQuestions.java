@@ -59,6 +59,11 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
     return Stream.concat(notSet.stream(), readings.stream());
   }
 
+  /** Returns the hash of each question's sentence. */
+  public List<ByteString> sentences() {
+    return all().map(Question::sentence).toList();
+  }
+
   public int count() {
     return notSet.size() + readings.size();
   }

@@ -1,0 +1,60 @@
+package org.candour.application.home;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.learning.SharedLearning;
+import org.candour.application.learning.SharingService;
+import org.candour.application.mail.MailService;
+import org.candour.application.minutes.MinutesService;
+import org.candour.application.minutes.MinutesView;
+import org.candour.application.people.PeopleService;
+import org.candour.application.policy.DraftService;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.SetupTaskService;
+import org.candour.application.policy.SetupTaskState;
+import org.candour.application.policy.VersionService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.request.RequestContext;
+import org.candour.application.returns.PendingReturnApproval;
+import org.candour.application.returns.ReturnService;
+import org.candour.application.webhooks.WebhookService;
+
+/**
+ * What needs a user's attention besides their tasks and {@link HomeView.Pending}. The counts are
+ * zero outside the business unit.
+ *
+ * @param accounts how many accounts wait to join the partnership
+ * @param returnedDraft the open policy draft, if an approver has returned it
+ * @param inheritedChanges whether a future policy version may include withdrawn changes
+ * @param setup the setup tasks of a partnership that started from a template
+ */
+public record Attention(
+    Approvals approvals,
+    int accounts,
+    List<SharedLearning> learning,
+    Optional<DraftView> returnedDraft,
+    boolean inheritedChanges,
+    Optional<SetupTaskState> setup,
+    int failedMail,
+    int failedWebhooks) {
+
+  /** The minutes and agency returns that the user has to approve or change. */
+  public record Approvals(List<MinutesView.Waiting> minutes, List<PendingReturnApproval> returns) {
+    static Approvals of(RequestContext request) {
+      return new Approvals(
+          MinutesService.waiting(request), ReturnService.pendingApprovals(request));
+    }
+  }
+
+  static Attention of(RequestContext request, ReferenceDataCache cache) {
+    return new Attention(
+        Approvals.of(request),
+        PeopleService.accountsToConfirm(request),
+        SharingService.awaiting(request),
+        DraftService.returned(request, cache),
+        VersionService.mayHaveInheritedChanges(request),
+        SetupTaskService.begun(request),
+        MailService.failed(request),
+        WebhookService.failed(request));
+  }
+}
