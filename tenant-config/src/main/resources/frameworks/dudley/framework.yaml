@@ -28,7 +28,7 @@ documents:
   Working Together: Working Together to Safeguard Children
 
 national documents: [Working Together]
-national rules: [DU-E-02, DU-E-03, DU-E-04, DU-E-05, DU-E-06, DU-H-01, DU-K-01, DU-K-02, DU-K-03, DU-P-05, DU-R-01]
+national rules: [DU-E-02, DU-E-03, DU-E-04, DU-E-05, DU-E-06, DU-E-14, DU-H-01, DU-K-01, DU-K-02, DU-K-03, DU-P-05, DU-R-01]
 
 calendar:
   bank holidays: england-and-wales
@@ -1092,8 +1092,20 @@ reviews:
         options:
           sar: { name: Safeguarding Adult Review, counts as: statutory-review }
           discretionary-sar: { name: Discretionary Safeguarding Adult Review, counts as: [learning-review, discretionary-statutory-review] }
-          other-steps: { name: Other steps, counts as: learning-review }
-          no-review: { name: No review, counts as: no-further-action }
+          other-steps:
+            name: Other steps
+            counts as: learning-review
+            rule: DU-E-14
+            says: The Board must arrange a Safeguarding Adult Review if either duty to review applies.
+            cites: Framework, Adult Legislation
+            level: warn
+            assumed: The Independent Chair judges whether the criteria are met. If the case details say that they are, a decision not to hold a review is flagged.
+            when: { none of: [{ all of: [{ fact: in-area }, { fact: adult-abuse, is: [known, suspected] }, { any of: [{ all of: [{ fact: adult-died }, { fact: working-concern }] }, { all of: [{ none of: [{ fact: adult-died }] }, { fact: adult-abuse-serious }] }] }] }] }
+          no-review:
+            name: No review
+            counts as: no-further-action
+            rule: DU-E-14
+            when: { none of: [{ all of: [{ fact: in-area }, { fact: adult-abuse, is: [known, suspected] }, { any of: [{ all of: [{ fact: adult-died }, { fact: working-concern }] }, { all of: [{ none of: [{ fact: adult-died }] }, { fact: adult-abuse-serious }] }] }] }] }
         if they disagree: not set
         asks:
           reasons: { name: What are the reasons for your decision?, takes: text, rule: DU-I-04 }

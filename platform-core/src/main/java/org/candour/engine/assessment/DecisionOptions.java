@@ -1,5 +1,7 @@
 package org.candour.engine.assessment;
 
+import org.candour.domain.rule.Enforcement;
+
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.criteria.Answer;
@@ -13,26 +15,34 @@ import org.candour.domain.rule.Reason;
 public record DecisionOptions(Facts facts) {
 
   public List<Offer.Choice> of(Step.Decision decision) {
-    return decision.options().stream()
-        .map(
-            o ->
-                new Offer.Choice(
-                    o.id(),
-                    o.label(),
-                    unavailableReason(decision, o).stream().toList(),
-                    Optional.empty()))
-        .toList();
+    return decision.options().stream().map(option -> choice(decision, option)).toList();
+  }
+
+  private Offer.Choice choice(Step.Decision decision, DecisionOption option) {
+    Optional<Reason> reason = unavailableReason(decision, option);
+    return onlyWarns(decision, option)
+        ? new Offer.Choice(
+            option.id(),
+            option.label(),
+            List.of(),
+            reason.map(r -> r.says() + " If you choose it, the decision will be flagged."))
+        : new Offer.Choice(option.id(), option.label(), reason.stream().toList(), Optional.empty());
+  }
+
+  /** Returns whether the option can be chosen even when its condition does not hold. */
+  public static boolean onlyWarns(Step.Decision decision, DecisionOption option) {
+    return option.rule().orElse(decision.rule()).level().compareTo(Enforcement.WARN) >= 0;
   }
 
   /**
    * Returns why an option cannot be chosen in this case. An option that depends on an unknown fact
-   * is unavailable too.
+   * is unavailable too, unless its rule only warns.
    */
   public Optional<Reason> unavailableReason(Step.Decision decision, DecisionOption option) {
     return option
         .onlyWhen()
         .map(c -> c.evaluate(facts))
-        .filter(f -> f.answer() != Answer.YES)
+        .filter(f -> onlyWarns(decision, option) ? f.answer() == Answer.NO : f.answer() != Answer.YES)
         .map(f -> unavailableReason(decision, option, f));
   }
 
@@ -42,7 +52,8 @@ public record DecisionOptions(Facts facts) {
     String says =
         "“"
             + option.label()
-            + "” cannot be chosen in this case"
+            + (onlyWarns(decision, option) ? "” goes against the policy" : "” cannot be chosen")
+            + " in this case"
             + (no ? ", because " : " while ")
             + finding.why()
             + ".";

@@ -89,7 +89,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     status
         .outcome()
         .flatMap(step::option)
-        .filter(o -> !readsErased(o))
+        .filter(o -> !readsErased(o) && !DecisionOptions.onlyWarns(step, o))
         .flatMap(o -> new DecisionOptions(index.facts()).unavailableReason(step, o))
         .ifPresent(r -> found.add(new Attention(place, notValidNow(r))));
     prerequisites.to(step).first().stream()

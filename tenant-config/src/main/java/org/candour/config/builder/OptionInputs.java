@@ -119,7 +119,7 @@ record OptionInputs(Node current, List<PolicyFormOption> steps, String stepPath)
     option.keys().forEach(key -> keys.put(key, option.items(key).get(0)));
     OptionRestriction.inherit(
         current.keys().stream().flatMap(id -> current.items(id).stream()).toList(), keys);
-    option.set("when", keys.getOrDefault("when", ""));
+    option.set("when", keys.getOrDefault("when", "")).set("rule", keys.getOrDefault("rule", ""));
   }
 
   private static void applyEffect(Entries entries, RowKey row, Node option) {

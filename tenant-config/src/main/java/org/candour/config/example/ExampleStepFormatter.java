@@ -1,5 +1,8 @@
 package org.candour.config.example;
 
+import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.Offer;
+
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -62,14 +65,7 @@ record ExampleStepFormatter(ExampleRun run, Example example) {
     return decision(step)
         .map(
             decision ->
-                decision.options().stream()
-                    .filter(
-                        option ->
-                            option
-                                .onlyWhen()
-                                .map(c -> c.evaluate(facts()).answer() == Answer.YES)
-                                .orElse(true))
-                    .map(option -> option.id())
+new DecisionOptions(facts()).of(decision).stream().filter(choice -> choice.refused().isEmpty()).map(Offer.Choice::id)
                     .collect(Collectors.toSet()))
         .orElse(ExpectationComparison.NONE);
   }

@@ -28,7 +28,9 @@ public final class OptionRestriction {
       if (other instanceof Map<?, ?> keys
           && countsAs(keys, NO_REVIEW)
           && keys.get("when") != null) {
-        option.putIfAbsent("when", keys.get("when"));
+        if (option.putIfAbsent("when", keys.get("when")) == null && keys.get("rule") != null) {
+          option.putIfAbsent("rule", keys.get("rule"));
+        }
       }
     }
   }

@@ -130,7 +130,7 @@ public record ReferenceOptions(Map<?, ?> root) {
       case "answers" -> answers(at, part);
       case "its answers" -> ownAnswers(at, part);
       case "other questions" -> otherQuestions(at);
-      case "facts" -> all(at.contains(".not if") ? "appointment asks" : kind, "", n -> n, "");
+      case "facts" -> all(factsAt(at), "", n -> n, "");
       case "business" -> business(at);
       case "rules" -> rules();
       case "different agencies" ->
@@ -242,7 +242,12 @@ public record ReferenceOptions(Map<?, ?> root) {
     boolean named = part.containsKey("name") || part.containsKey("takes");
     @Nullable Object fact =
         part.containsKey("fact") ? part.get("fact") : named ? null : EditablePolicy.lastSegment(at);
-    return answersOf(fact == null ? part : part(keys(root, "facts"), fact));
+    return answersOf(fact == null ? part : part(keys(root, factsAt(at)), fact));
+  }
+
+  /** A condition that rules out an appointment tests declarations instead of case details. */
+  private static String factsAt(String at) {
+    return at.contains(".not if") ? "appointment asks" : "facts";
   }
 
   /** The questions of the same form as the one at this path, without that one. */

@@ -265,4 +265,15 @@ class BuilderFormTest {
         .contains("care-needs")
         .isEqualTo(adults.value(decision + ".options.none.when"));
   }
+
+  @Test
+  void a_new_option_is_restricted_under_the_same_rule_as_no_review() {
+    Author dudley = new Author("frameworks/dudley");
+    String decision = "reviews.safeguarding-adult-review.steps.sar-decision";
+
+    dudley.save(decision, "new-option.1.name: Single agency", "new-option.1.effect: closes");
+
+    assertThat(dudley.value(decision + ".options.single-agency.when")).contains("adult-died");
+    assertThat(dudley.value(decision + ".options.single-agency.rule")).isEqualTo("DU-E-14");
+  }
 }
