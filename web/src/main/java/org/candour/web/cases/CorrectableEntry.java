@@ -5,6 +5,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.request.Caller;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
+import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
@@ -66,11 +67,24 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
         && !(entry.what() instanceof LearningEvent learning && !learning.canBeWithdrawn())
         && !(entry.what() instanceof ContactEvent.ContactDetailsRecorded)
         && !(entry.what() instanceof ContactEvent.FamilyContactNamed)
+        && !(entry.what() instanceof CommissionEvent.ReviewerAppointed)
+        && !(entry.what() instanceof CommissionEvent.ReviewerRemoved)
         && !corrected().withdrawn()
         && view.erased().isEmpty()
         && (entry.what() instanceof ScrutinyEvent.ScrutinyNoted
             ? own && caller.scrutineer()
             : own || (caller.inBusinessUnit() && !view.answered().contains(entry.place())));
+  }
+
+  /** Whether the entry's answers may be changed. Otherwise it is withdrawn and recorded again. */
+  public boolean mayChangeAnswers() {
+    return mayChangeTime()
+        && !(entry.what() instanceof CommissionEvent)
+        && entry.what().attachedFile().isEmpty();
+  }
+
+  public boolean mayChangeTime() {
+    return !(entry.what() instanceof ContactEvent || entry.what() instanceof LearningEvent);
   }
 
   /** Whether the entry may be withdrawn. The opening of a review may not. */

@@ -148,10 +148,15 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
 
   private List<Pick> picks() {
     List<Pick> picks = new ArrayList<>();
-    fields()
-        .forEach(f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
-    picks.add(
-        pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().happened().words()));
+    if (entry.mayChangeAnswers()) {
+      fields()
+          .forEach(
+              f -> picks.add(pick(f.id(), f.label() + ": " + AnswerLine.format(f, answer(f)))));
+    }
+    if (entry.mayChangeTime()) {
+      picks.add(
+          pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().happened().words()));
+    }
     if (entry.mayBeWithdrawn()) {
       picks.add(pick(Corrected.WITHDRAWN, "The whole entry: it did not happen"));
     }

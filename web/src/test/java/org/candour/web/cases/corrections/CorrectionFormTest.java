@@ -19,6 +19,8 @@ import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.Sitting;
 import org.candour.domain.pathway.Step;
@@ -27,6 +29,7 @@ import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
+import org.candour.web.cases.CorrectableEntry;
 import org.candour.web.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -198,5 +201,22 @@ class CorrectionFormTest {
             CasePageFixture.answers(asks, 0, true),
             sitting,
             Optional.empty()));
+  }
+
+  @Test
+  void a_finding_can_only_be_withdrawn() {
+    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);
+    JournalEvent recorded = new LearningEvent.FindingRecorded("review-1", "finding-1", Map.of());
+    CorrectableEntry finding =
+        new CorrectableEntry(
+            view,
+            new JournalEntry(
+                opening.subject(), 99, opening.metadata(), recorded, opening.verdict()));
+
+    assertTrue(new CorrectableEntry(view, opening).mayChangeAnswers());
+    assertFalse(finding.mayChangeAnswers());
+    assertFalse(finding.mayChangeTime());
+    assertTrue(finding.mayBeWithdrawn());
   }
 }
