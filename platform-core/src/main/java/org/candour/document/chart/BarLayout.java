@@ -44,6 +44,11 @@ final class BarLayout {
       StackedBars.Bar bar = bars.get(row);
       int y = top + row * rowHeight;
       canvas.rowLabel(y + BAR_HEIGHT / 2, left, bar.label(), bar.detail(), false);
+      if (plot.scale() == StackedBars.Scale.SHARES && length(bar) == 0 && withheldWidth(bar) > 0) {
+        // a short segment on its own would read as a small share
+        canvas.text(left, y + 19, Chart.WITHHELD_MARK + " Not drawn", Tone.GREY, false);
+        continue;
+      }
       double unit =
           plot.scale() == StackedBars.Scale.SHARES
               ? Math.min(

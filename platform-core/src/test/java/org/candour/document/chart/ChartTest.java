@@ -89,4 +89,20 @@ class ChartTest {
     assertThat(html.substring(html.lastIndexOf("<svg")))
         .contains(">Thames Valley<", ">Police<", ">16<");
   }
+
+  @Test
+  void a_share_that_is_wholly_withheld_has_no_bar() {
+    StackedBars.Bar withheld = new StackedBars.Bar("A", "", List.of(StackedBars.Part.withheld(0)));
+    StackedBars.Bar empty = new StackedBars.Bar("A", "", List.of());
+
+    assertThat(shares(withheld)).contains("* Not drawn");
+    assertThat(shares(withheld).split("<rect", -1)).hasSameSizeAs(shares(empty).split("<rect", -1));
+  }
+
+  private static String shares(StackedBars.Bar bar) {
+    List<LegendEntry> legend = List.of(new LegendEntry("On time", Tone.SKY));
+    return chart(new StackedBars(legend, List.of(bar), StackedBars.Scale.SHARES, ""))
+        .toSvg()
+        .orElseThrow();
+  }
 }
