@@ -22,7 +22,7 @@ public enum ProblemType {
       "You are not signed in",
       "Send an access token from your organisation's identity provider as “Authorization:"
           + " Bearer ...”. It must be signed by the issuer that this service trusts, be intended"
-          + " for this service and not have expired. Only this page and /api/openapi are public."),
+          + " for this service and not have expired. The API specification lists the few operations that need no token."),
   NOT_YOURS(
       403,
       "You do not have permission to do this",
@@ -59,8 +59,8 @@ public enum ProblemType {
   TOO_LARGE(
       413,
       "The request is too large",
-      "The body exceeds the limit for this endpoint: 1 MB for testing a framework, 64 or"
-          + " 256 kB for requests with long text, and 16 kB for others. Nothing was recorded."),
+      "The body exceeds the limit that the API specification gives for this endpoint, which is"
+          + " 16 kB unless it says otherwise. Nothing was recorded."),
   NOT_A_FORMAT(
       415,
       "The request format is not supported",

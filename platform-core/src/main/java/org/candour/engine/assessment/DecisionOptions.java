@@ -1,7 +1,5 @@
 package org.candour.engine.assessment;
 
-import org.candour.domain.rule.Enforcement;
-
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.criteria.Answer;
@@ -9,6 +7,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Finding;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 
 /** Lists a decision's options, each with the reason, if any, why the case's facts rule it out. */
@@ -18,7 +17,8 @@ public record DecisionOptions(Facts facts) {
     return decision.options().stream().map(option -> choice(decision, option)).toList();
   }
 
-  private Offer.Choice choice(Step.Decision decision, DecisionOption option) {
+  /** Returns an option as it is offered in this case. */
+  public Offer.Choice choice(Step.Decision decision, DecisionOption option) {
     Optional<Reason> reason = unavailableReason(decision, option);
     return onlyWarns(decision, option)
         ? new Offer.Choice(
@@ -42,7 +42,8 @@ public record DecisionOptions(Facts facts) {
     return option
         .onlyWhen()
         .map(c -> c.evaluate(facts))
-        .filter(f -> onlyWarns(decision, option) ? f.answer() == Answer.NO : f.answer() != Answer.YES)
+        .filter(
+            f -> onlyWarns(decision, option) ? f.answer() == Answer.NO : f.answer() != Answer.YES)
         .map(f -> unavailableReason(decision, option, f));
   }
 

@@ -167,7 +167,8 @@ final class PanelForm extends BuilderForm {
             "Chair",
             List.of(
                 Input.select("chair", "Who chairs?", Input.withFirst(NOT_SET, "Not set", roles))
-.withHint("A chair who is not listed as a member joins without a vote, and does not count towards the quorum."),
+                    .withHint(
+                        "A chair who is not listed as a member joins without a vote, and does not count towards the quorum."),
                 Input.text("chair-new", "Name of the chair’s role"),
                 Input.select(
                     "vice", "Who chairs in their absence?", Input.withFirst("", "Not set", roles)),

@@ -1,15 +1,11 @@
 package org.candour.config.example;
 
-import org.candour.engine.assessment.DecisionOptions;
-import org.candour.engine.assessment.Offer;
-
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
-import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.pathway.EscalationPath;
@@ -17,6 +13,8 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
+import org.candour.engine.assessment.DecisionOptions;
+import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
 
 /** Formats the state of steps, tests and seats in example notation. */
@@ -65,8 +63,11 @@ record ExampleStepFormatter(ExampleRun run, Example example) {
     return decision(step)
         .map(
             decision ->
-new DecisionOptions(facts()).of(decision).stream().filter(choice -> choice.refused().isEmpty()).map(Offer.Choice::id)
-                    .collect(Collectors.toSet()))
+                new DecisionOptions(facts())
+                    .of(decision).stream()
+                        .filter(choice -> choice.refused().isEmpty())
+                        .map(Offer.Choice::id)
+                        .collect(Collectors.toSet()))
         .orElse(ExpectationComparison.NONE);
   }
 

@@ -20,6 +20,7 @@ import org.candour.domain.criteria.Answer;
 import org.candour.domain.criteria.Criterion;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
+import org.candour.domain.rule.Sentence;
 
 /**
  * Parses a condition on the facts of a case: a tree of all, any, none and at least, whose leaves
@@ -272,8 +273,15 @@ public final class CriterionParser {
         + ": "
         + oneOf.stream()
             .map(field::labelOf)
-            .collect(Collectors.joining(" or "))
-            .toLowerCase(java.util.Locale.UK);
+            .map(CriterionParser::inSentence)
+            .collect(Collectors.joining(" or "));
+  }
+
+  /** Keeps the capitals of names and abbreviations. */
+  private static String inSentence(String answer) {
+    return answer.length() > 1 && Character.isUpperCase(answer.charAt(1))
+        ? answer
+        : Sentence.uncapitalise(answer);
   }
 
   private Criterion age(YamlSection section) {
