@@ -13347,7 +13347,7 @@ components:
           properties:
             do: { type: string, enum: [change-account] }
             person: { type: string, minLength: 1, maxLength: 80, description: "The person's id, from `listPeople`." }
-            address: { type: string, minLength: 1, description: The email address of the new account. It becomes their work address. }
+            address: { type: string, minLength: 1, maxLength: 200, description: The email address of the new account. It becomes their work address. }
     SayHowToReach:
       description: |
         Sets a person's contact details. Users set their own; the business unit can set anyone's. Omitted fields are
