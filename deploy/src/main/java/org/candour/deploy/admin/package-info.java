@@ -1,6 +1,6 @@
 /**
- * Provisions partnerships: their database rows, framework, calendar and first appointments. May
- * depend on framework configuration and the platform core.
+ * Provisions partnerships: their database rows, framework, calendar and first appointments, and
+ * recovers access to them. May depend on framework configuration and the platform core.
  */
 @NullMarked
 package org.candour.deploy.admin;

@@ -1,4 +1,4 @@
-/** The commands that administer sign-in: adding an organisation, and recovering access. */
+/** The command that connects an organisation's identity provider to Keycloak. */
 @NullMarked
 package org.candour.deploy.signin;
 

@@ -191,7 +191,7 @@ class CanaryCoverageTest {
       Map.of(
           "The staff directory, which is about no case and is shared within the partnership",
           "NamePerson PersonNamed InvitePerson SayHowToReach HowToReach Appoint Appointed"
-              + " WithdrawAppointment AccountConfirmationRequested OrganisationRecorded",
+              + " WithdrawAppointment ChangeAccount AccountConfirmationRequested OrganisationRecorded",
           "The policy and its approval, which hold no personal data",
           "BeginDraft ReviseDraft SendDraft ProposeText ApproveVersion ReturnVersion"
               + " WithdrawVersion PolicySent PolicyApproved PolicyReturned PolicyWithdrawn"

@@ -1,4 +1,4 @@
-package org.candour.deploy.signin;
+package org.candour.deploy.admin;
 
 import java.io.PrintStream;
 import java.util.List;
