@@ -450,7 +450,7 @@
             <exclude>org/candour/deploy/browser/*</exclude>
             <exclude>org/candour/deploy/http/*</exclude>
             <exclude>**/DailyBackupJobIT.java</exclude>
-            <exclude>**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
+            <exclude>**/AccountChangeIT.java,**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
           </excludes>
           <argLine>${test.compiler} -XX:+UseSerialGC -Xmx768m -Duser.timezone=UTC</argLine>
           <systemPropertyVariables>

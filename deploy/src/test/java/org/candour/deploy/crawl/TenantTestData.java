@@ -272,6 +272,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("to", "/p/" + story.partnership() + "/work");
     all.put("next", "/p/" + story.partnership() + "/work");
     all.put("manual", "true");
+    all.put("create", "true");
     all.put("/declare:person", story.unit());
     all.put("knownAt", Instant.now().toString());
     all.put("mode", "remote");

@@ -199,7 +199,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
     assertPage(413, businessUnit().postBody("/p/mk-together/refer/child-rapid-review", more));
   }
 
-  /** Sends only the beginning of a multipart form. */
+  /** Sends the first 9 kB of a multipart form. The service reads 8 kB before it can respond. */
   private static RawHttpResponse sendTruncatedUpload(
       RawHttpUser caller, String aCase, String head, String... fields) {
     String part = "--x\r\nContent-Disposition: form-data; name=\"";
@@ -209,7 +209,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
     }
     return caller.send(
         "POST " + aCase + "/files HTTP/1.1\nContent-Type: multipart/form-data; boundary=x" + head,
-        body + part + "files\"; filename=\"Film.pdf\"\r\n\r\n%PDF");
+        body + part + "files\"; filename=\"Film.pdf\"\r\n\r\n%PDF" + " ".repeat(9 * 1024));
   }
 
   @Test

@@ -33,8 +33,8 @@ class AccountChangeIT {
   private final ProductionLikeService service;
   private final ServedOpenApiSchemas schemas;
   private final TestApiClient businessUnit;
-  private final String first = "first-" + UUID.randomUUID();
-  private final String second = "second-" + UUID.randomUUID();
+  private final String first = "invited-first-" + UUID.randomUUID();
+  private final String second = "invited-second-" + UUID.randomUUID();
 
   AccountChangeIT(ProductionLikeService service) throws GeneralSecurityException {
     this.service = service;

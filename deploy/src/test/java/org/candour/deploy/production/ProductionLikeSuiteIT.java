@@ -5,5 +5,10 @@ import org.junit.platform.suite.api.Suite;
 
 /** Runs the users of {@link ProductionLikeService} in one process, so that it starts once. */
 @Suite(failIfNoTests = false)
-@SelectClasses({InvitedAddressIT.class, RealServiceIT.class, TokenAttacksIT.class})
+@SelectClasses({
+  AccountChangeIT.class,
+  InvitedAddressIT.class,
+  RealServiceIT.class,
+  TokenAttacksIT.class
+})
 class ProductionLikeSuiteIT {}

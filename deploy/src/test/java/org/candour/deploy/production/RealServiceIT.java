@@ -210,7 +210,7 @@ class RealServiceIT {
             ProductionLikeService.OPERATOR,
             ProductionLikeService.LEAVER,
             ProductionLikeService.NEIGHBOURS_OPERATOR),
-        // InvitedAddressIT shares the service, and its people have ids that start with "invited".
+        // The people of other tests that share the service have ids that start with "invited".
         Set.copyOf(
             service
                 .database()
