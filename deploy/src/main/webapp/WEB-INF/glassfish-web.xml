@@ -3,4 +3,10 @@
 <glassfish-web-app>
   <!-- prefer the war's libraries, because the server's Jackson is older -->
   <class-loader delegate="false"/>
+  <!-- Only our own JARs hold beans. Searching the other libraries for some delays every start. -->
+  <scanning-exclude>*</scanning-exclude>
+  <scanning-include>platform-core-*</scanning-include>
+  <scanning-include>tenant-config-*</scanning-include>
+  <scanning-include>web-*</scanning-include>
+  <scanning-include>api-*</scanning-include>
 </glassfish-web-app>

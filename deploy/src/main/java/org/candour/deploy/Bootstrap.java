@@ -3,6 +3,7 @@ package org.candour.deploy;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.DiskSpace;
 import org.candour.deploy.settings.FileSettings;
@@ -44,8 +45,8 @@ public final class Bootstrap implements AutoCloseable {
   /** Runs the preparation, releasing what it has acquired if a later step fails. */
   public static Bootstrap prepare(LauncherSettings settings, Installation installation)
       throws StartupException {
-    Map<String, String> ahead = new HashMap<>(DemoMode.applicationProperties(settings));
-    ahead.putAll(MailSettings.applicationProperties(settings));
+    CompletableFuture<Map<String, String>> demoMode = DemoMode.applicationProperties(settings);
+    Map<String, String> ahead = new HashMap<>(MailSettings.applicationProperties(settings));
     ahead.putAll(WebhookSettings.applicationProperties(settings));
     ahead.putAll(OutboxRetentionSettings.applicationProperties(settings));
     settings.find(SIGN_IN_SECRET).ifPresent(secret -> ahead.put(SIGN_IN_SECRET, secret));
@@ -56,6 +57,7 @@ public final class Bootstrap implements AutoCloseable {
       TreeHeadSettings heads = TreeHeadSettings.fromSettings(settings, home);
       FileSettings files = FileSettings.fromSettings(settings, home);
       MigratedDatabase storage = MigratedDatabase.openToServe(settings, installation, home);
+      ahead.putAll(demoMode.join());
       return new Bootstrap(home, storage, ahead, heads, files);
     } catch (StartupException | RuntimeException e) {
       home.close();

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
 
@@ -34,8 +35,11 @@ final class DemoMode {
 
   private DemoMode() {}
 
-  /** Returns the application properties: the demo flag and, in demo mode, the generated keys. */
-  static Map<String, String> applicationProperties(LauncherSettings settings)
+  /**
+   * Checks the settings and returns the application properties: the demo flag and, in demo mode,
+   * keys that are generated while the database starts.
+   */
+  static CompletableFuture<Map<String, String>> applicationProperties(LauncherSettings settings)
       throws StartupException {
     Optional<String> real =
         PRODUCTION_SETTINGS.stream().filter(name -> settings.find(name).isPresent()).findFirst();
@@ -48,7 +52,9 @@ final class DemoMode {
               + NAME
               + ", or turn demo mode off.");
     }
-    return wanted ? demoProperties(settings) : productionProperties(settings);
+    return wanted
+        ? CompletableFuture.supplyAsync(() -> demoProperties(settings))
+        : CompletableFuture.completedFuture(productionProperties(settings));
   }
 
   private static Map<String, String> productionProperties(LauncherSettings settings)
@@ -78,8 +84,7 @@ final class DemoMode {
     }
   }
 
-  private static Map<String, String> demoProperties(LauncherSettings settings)
-      throws StartupException {
+  private static Map<String, String> demoProperties(LauncherSettings settings) {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
       generator.initialize(2048);
@@ -97,7 +102,8 @@ final class DemoMode {
           OPERATORS,
           settings.find(OPERATORS).orElse("robin-ellis"));
     } catch (NoSuchAlgorithmException e) {
-      throw new StartupException("RSA is not available in this JVM. Demo sign-in requires it.", e);
+      throw new IllegalStateException(
+          "RSA is not available in this JVM. Demo sign-in requires it.", e);
     }
   }
 }

@@ -7,9 +7,11 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
@@ -34,6 +36,7 @@ import org.candour.proof.ByteString;
 public class PartnershipProvisioner {
   private static final Logger LOG = Logger.getLogger(PartnershipProvisioner.class.getName());
 
+  private final Map<PartnershipId, Framework> parsed = new ConcurrentHashMap<>();
   private final Store store;
   private final PolicyTextService policies;
   private final InstantSource clock;
@@ -78,7 +81,7 @@ public class PartnershipProvisioner {
 
   /** Returns the partnership's bundled framework. */
   public Framework framework(PartnershipId partnership) {
-    return policies.framework(text(partnership));
+    return parsed.computeIfAbsent(partnership, id -> policies.framework(text(id)));
   }
 
   private ByteString text(PartnershipId partnership) {
@@ -96,13 +99,12 @@ public class PartnershipProvisioner {
   /** Provisions the partnership unless it exists. Returns true if it was created. */
   public boolean open(PartnershipId partnership) {
     ByteString text = text(partnership);
-    Framework framework = policies.framework(text);
     Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
     return store.inTransactionWithRetry(
         tx -> {
           boolean open = tx.partnerships().find(partnership).isPresent();
           if (!open) {
-            TenantProvisioner.open(tx, partnership, framework, text, now);
+            TenantProvisioner.open(tx, partnership, framework(partnership), text, now);
           }
           return !open;
         });

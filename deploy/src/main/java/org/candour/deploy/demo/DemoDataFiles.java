@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import org.candour.api.json.JsonSerialisation;
+import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
@@ -14,8 +15,7 @@ final class DemoDataFiles {
 
   /** Reads {@code demonstration/NAME.yaml} from the classpath. */
   static JsonNode read(String name) {
-    try (InputStream yaml =
-        DemoDataFiles.class.getResourceAsStream("/demonstration/" + name + ".yaml")) {
+    try (InputStream yaml = open(name)) {
       if (yaml == null) {
         return JsonSerialisation.MAPPER.createArrayNode();
       }
@@ -24,5 +24,18 @@ final class DemoDataFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the size of a file in bytes, or 0 if there is none. */
+  static int size(String name) {
+    try (InputStream yaml = open(name)) {
+      return yaml == null ? 0 : yaml.readAllBytes().length;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static @Nullable InputStream open(String name) {
+    return DemoDataFiles.class.getResourceAsStream("/demonstration/" + name + ".yaml");
   }
 }

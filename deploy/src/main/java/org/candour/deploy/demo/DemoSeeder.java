@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
@@ -77,17 +81,24 @@ public class DemoSeeder {
    * each case script that stopped early.
    */
   public List<String> open() {
-    List<String> stoppedEarly = new ArrayList<>();
-    for (PartnershipId partnership : provisioner.bundled()) {
-      if (provisioner.open(partnership)) {
-        stoppedEarly.addAll(seed(partnership));
-      }
-    }
+    // The first page waits for this, so use two threads and start with the longest scripts.
+    ExecutorService threads = Executors.newFixedThreadPool(2);
+    List<CompletableFuture<List<String>>> seeding =
+        provisioner.bundled().stream()
+            .sorted(Comparator.comparingInt((PartnershipId id) -> -DemoDataFiles.size(id.value())))
+            .map(id -> CompletableFuture.supplyAsync(() -> open(id), threads))
+            .toList();
+    threads.shutdown();
+    CompletableFuture.allOf(seeding.toArray(CompletableFuture<?>[]::new)).join();
+    List<String> stoppedEarly = seeding.stream().flatMap(done -> done.join().stream()).toList();
     stoppedEarly.forEach(why -> LOG.warning(() -> "A demo case script stopped early: " + why));
     return stoppedEarly;
   }
 
-  private List<String> seed(PartnershipId partnership) {
+  private List<String> open(PartnershipId partnership) {
+    if (!provisioner.open(partnership)) {
+      return List.of();
+    }
     addPeople(partnership);
     List<String> stoppedEarly = runScripts(partnership);
     addContactDetails(partnership, holders(partnership));
