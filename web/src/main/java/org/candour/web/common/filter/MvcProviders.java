@@ -1,11 +1,14 @@
 package org.candour.web.common.filter;
 
+import jakarta.enterprise.inject.spi.CDI;
+import jakarta.enterprise.inject.spi.CDIProvider;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.annotation.WebListener;
 import jakarta.ws.rs.core.Feature;
 import jakarta.ws.rs.core.FeatureContext;
 import jakarta.ws.rs.ext.Provider;
+import java.util.ServiceLoader;
 import org.eclipse.krazo.bootstrap.DefaultConfigProvider;
 import org.eclipse.krazo.core.ViewableWriter;
 import org.eclipse.krazo.forms.FormMethodOverwriteFilter;
@@ -33,6 +36,25 @@ public class MvcProviders implements Feature {
       // Even when disabled, this filter would be created for each request, scanning every JAR.
       DefaultConfigProvider.PROVIDERS.remove(FormMethodOverwriteFilter.class);
       DefaultConfigProvider.PROVIDERS.remove(ViewableWriter.class); // replaced by PageWriter
+      reuseCdiContainer();
+    }
+
+    /**
+     * Krazo calls {@link CDI#current} four times for each page. The server returns a new object
+     * each time, which then searches every bean archive for its caller.
+     */
+    private static void reuseCdiContainer() {
+      ClassLoader application = Thread.currentThread().getContextClassLoader();
+      CDI<Object> container = CDI.current();
+      CDIProvider server =
+          ServiceLoader.load(CDIProvider.class, CDI.class.getClassLoader())
+              .findFirst()
+              .orElseThrow();
+      CDI.setCDIProvider(
+          () ->
+              application.equals(Thread.currentThread().getContextClassLoader())
+                  ? container
+                  : server.getCDI());
     }
   }
 }
