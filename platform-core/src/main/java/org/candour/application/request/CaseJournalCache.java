@@ -1,9 +1,7 @@
 package org.candour.application.request;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.candour.application.journal.JournalReader;
 import org.candour.application.journal.JournalWriter;
@@ -22,23 +20,12 @@ import org.candour.domain.tenancy.PartnershipId;
  * after an erasure on any node.
  */
 final class CaseJournalCache {
-  private static final int MAX_SIZE = 1_000;
-
-  private final Map<List<String>, PartnershipData.Journal> kept =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(
-            Map.Entry<List<String>, PartnershipData.Journal> eldest) {
-          return size() > MAX_SIZE;
-        }
-      };
+  private final RecentJournals kept = new RecentJournals();
 
   /** Returns a case's journal, without personal values, at least as recent as the given row. */
   PartnershipData.Journal load(PartnershipId partnership, CaseRow row, JournalRepository journals) {
     List<String> key = List.of(partnership.value(), row.id());
-    Optional<PartnershipData.Journal> before = cached(key);
+    Optional<PartnershipData.Journal> before = kept.get(key);
     if (before.isPresent() && JournalWriter.tag(before.get().head()).equals(row.tag())) {
       return before.get();
     }
@@ -51,7 +38,7 @@ final class CaseJournalCache {
                         PartnershipData.Journal.empty(),
                         row.id(),
                         journals.of(partnership, row.id())));
-    put(key, read);
+    kept.put(key, read);
     return read;
   }
 
@@ -61,9 +48,9 @@ final class CaseJournalCache {
    */
   void appended(PartnershipId partnership, String caseId, List<StoredEntry> more) {
     List<String> key = List.of(partnership.value(), caseId);
-    cached(key)
+    kept.get(key)
         .filter(known -> known.head().equals(more.get(0).previous()))
-        .ifPresent(known -> put(key, with(known, caseId, more)));
+        .ifPresent(known -> kept.put(key, with(known, caseId, more)));
   }
 
   /**
@@ -89,13 +76,5 @@ final class CaseJournalCache {
     List<JournalEntry> all = new ArrayList<>(known.entries());
     all.addAll(JournalReader.withCommitments(JournalSubject.ofCase(caseId), more));
     return new PartnershipData.Journal(List.copyOf(all), more.get(more.size() - 1).hash());
-  }
-
-  private synchronized Optional<PartnershipData.Journal> cached(List<String> key) {
-    return Optional.ofNullable(kept.get(key));
-  }
-
-  private synchronized void put(List<String> key, PartnershipData.Journal sealed) {
-    kept.put(key, sealed);
   }
 }
