@@ -22,7 +22,7 @@ x-settings: &settings
 services:
   database:
     image: mysql:8.4
-    command: ["--log-bin-trust-function-creators=1"]
+    command: ["--log-bin-trust-function-creators=1", "--innodb-buffer-pool-size=2G"]
     environment:
       MYSQL_ROOT_PASSWORD_FILE: /run/secrets/db-root-password
     secrets: [db-root-password]

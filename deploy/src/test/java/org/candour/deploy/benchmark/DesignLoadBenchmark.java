@@ -45,7 +45,7 @@ class DesignLoadBenchmark {
   private final int cases = HostedService.size("cases", 150_000);
   private final int users = HostedService.size("users", 500);
   private final int seconds = HostedService.size("duration", 120);
-  private final int warmUp = HostedService.size("warmup", 120);
+  private final int warmUp = HostedService.size("warmup", 300);
   private final long began = System.nanoTime();
 
   @Test
@@ -53,6 +53,8 @@ class DesignLoadBenchmark {
     Path home = filledHome();
     try (HostedService service = HostedService.start(home)) {
       progress("started");
+      // as a production database would be sized; the embedded one is sized for the demo
+      assertThat(service.query("set global innodb_buffer_pool_size = 2147483648")).isEmpty();
       BusyPartnership busy = BusyPartnership.prepare(service.running());
       List<SimulatedPageUser> signedIn = signIn(service);
       service.awaitFirstHeads();

@@ -149,6 +149,8 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
                 "CANDOUR_MAIL_HOST", "127.0.0.1",
                 "CANDOUR_MAIL_PORT", Integer.toString(mailServer.getSmtp().getPort()),
                 "CANDOUR_MAIL_ENCRYPTION", "none",
+                // a kept data directory may need a migration, and its copied journals do not verify
+                "CANDOUR_BACKUPS_BEFORE_UPGRADE", "0",
                 "CANDOUR_MAIL_FROM", "candour@example.org",
                 "CANDOUR_ADDRESS_PUBLIC", "http://127.0.0.1:" + port),
             List.of("-Xmx2g", "-Xlog:gc:file=" + gcLog));

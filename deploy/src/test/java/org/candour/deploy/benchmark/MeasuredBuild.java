@@ -53,12 +53,14 @@ record MeasuredBuild(RunningService service, HttpClient http, String cookies, St
     return PageClient.expect(http.send(request, BodyHandlers.ofByteArray()), 200).body().length;
   }
 
-  Sample sample(String path, Duration length) throws IOException, InterruptedException {
+  Sample sample(String path, int connections, Duration length)
+      throws IOException, InterruptedException {
     Map.Entry<String, String> header = credentials(path);
     long statements = statements();
     double jvm = millis(Stream.of(service.process()));
     double database = millis(service.process().descendants());
-    WrkRun run = WrkRun.of(url(path), header.getKey() + ": " + header.getValue(), length);
+    WrkRun run =
+        WrkRun.of(url(path), header.getKey() + ": " + header.getValue(), connections, length);
     return new Sample(
         run.perSecond(),
         (millis(Stream.of(service.process())) - jvm) / run.requests(),

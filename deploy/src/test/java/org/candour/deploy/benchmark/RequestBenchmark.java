@@ -33,7 +33,8 @@ class RequestBenchmark {
   private static final DemoSignInClient.Person MANAGER =
       new DemoSignInClient.Person("mk-together", "grace-adeyemi");
   private static final Duration TURN = Duration.ofSeconds(5);
-  private static final int WARM_UP = 6;
+  private static final int WARM_UP = 9;
+  private static final int CONNECTIONS = 8;
   private static final int RUNS = 3;
 
   /** One request, with the samples of each build in every measured round. */
@@ -45,12 +46,14 @@ class RequestBenchmark {
     /** Alternates which build goes first, because the other may still be compiling. */
     void take(int round, MeasuredBuild earlier, MeasuredBuild current)
         throws IOException, InterruptedException {
+      // One connection leaves a processor free for the JIT compiler to finish its work.
+      int connections = round < WARM_UP - 1 ? 1 : CONNECTIONS;
       if (round % 2 == 0) {
-        before.add(earlier.sample(path, TURN));
-        now.add(current.sample(path, TURN));
+        before.add(earlier.sample(path, connections, TURN));
+        now.add(current.sample(path, connections, TURN));
       } else {
-        now.add(current.sample(path, TURN));
-        before.add(earlier.sample(path, TURN));
+        now.add(current.sample(path, connections, TURN));
+        before.add(earlier.sample(path, connections, TURN));
       }
     }
 
@@ -118,7 +121,7 @@ class RequestBenchmark {
       }
       System.out.printf(
           "%-30s %8s %8s %12s %11s %8s%n",
-          WrkRun.CONNECTIONS + " connections",
+          CONNECTIONS + " connections",
           "a second",
           "JVM, ms",
           "database, ms",

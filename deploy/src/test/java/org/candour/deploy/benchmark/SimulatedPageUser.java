@@ -119,7 +119,7 @@ final class SimulatedPageUser {
         .formData()
         .forEach(field -> fields.put(field.key(), field.value()));
     fields.remove("csrf");
-    fields.put(NAME, "Person " + random.nextInt(Integer.MAX_VALUE));
+    fields.put(NAME, "Person " + System.nanoTime());
     return fields;
   }
 

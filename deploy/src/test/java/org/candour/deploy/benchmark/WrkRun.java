@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
  * service that shares its machine.
  */
 record WrkRun(long requests, double perSecond) {
-  static final int CONNECTIONS = 8;
 
   private static final Pattern REQUESTS = Pattern.compile("(\\d+) requests in ");
   private static final Pattern RATE = Pattern.compile("Requests/sec: +([\\d.]+)");
@@ -22,13 +21,13 @@ record WrkRun(long requests, double perSecond) {
    *
    * @throws IllegalStateException if a request failed or none completed
    */
-  static WrkRun of(URI url, String header, Duration length)
+  static WrkRun of(URI url, String header, int connections, Duration length)
       throws IOException, InterruptedException {
     Process wrk =
         new ProcessBuilder(
                 "wrk",
                 "--threads=1",
-                "--connections=" + CONNECTIONS,
+                "--connections=" + connections,
                 "--duration=" + length.toSeconds(),
                 "--timeout=60",
                 "--header=" + header,
