@@ -15,9 +15,9 @@ RUN if [ ! -d dist ]; then \
 FROM ${BASE}
 RUN mkdir -p /usr/share/man/man1 \
  && apt-get -q update \
- && apt-get -q -y install --no-install-recommends openjdk-17-jre-headless libsystemd0 \
+ && apt-get -q -y install --no-install-recommends openjdk-17-jre-headless libsystemd0 tini \
       libreoffice-writer libreoffice-calc libreoffice-impress fonts-liberation fonts-noto-core fonts-wqy-microhei \
- && rm -rf /var/lib/apt/lists/* \
+ && apt-get clean && rm -rf /var/lib/apt/lists/* \
  && echo 'candour:x:10001:10001::/var/lib/candour:/usr/sbin/nologin' >>/etc/passwd \
  && echo 'candour:x:10001:' >>/etc/group \
  && install -d -o 10001 -g 10001 /var/lib/candour
@@ -29,4 +29,5 @@ ENV LANG=C.UTF-8 CANDOUR_HOME=/var/lib/candour/home CANDOUR_ADDRESS=0.0.0.0 CAND
 USER 10001:10001
 VOLUME /var/lib/candour
 EXPOSE 8080
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/candour/dist/candour.jar"]
+# LibreOffice leaves orphaned processes, which Java would not reap as process 1.
+ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/candour/dist/candour.jar"]
