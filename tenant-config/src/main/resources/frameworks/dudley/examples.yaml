@@ -633,24 +633,24 @@ examples:
 
   no-review-despite-the-duty:
     name: A decision not to hold a review is flagged if either duty to review applies
-    rules: [DU-E-14]
+    rules: [NA-A-01]
     from: recommended
     rows:
       - { when: { decide: sar-decision, option: sar }, then: { marked: { note: none } } }
-      - { when: { decide: sar-decision, option: no-review }, then: { marked: { note: [DU-E-14] } } }
-      - { when: { decide: sar-decision, option: other-steps }, then: { marked: { note: [DU-E-14] } } }
-      - { facts: { adult-abuse: known }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: [DU-E-14] } } }
+      - { when: { decide: sar-decision, option: no-review }, then: { marked: { note: [NA-A-01] } } }
+      - { when: { decide: sar-decision, option: other-steps }, then: { marked: { note: [NA-A-01] } } }
+      - { facts: { adult-abuse: known }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: [NA-A-01] } } }
       - { facts: { working-concern: no }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: none } } }
       - { facts: { in-area: no }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: none } } }
       - { facts: { adult-abuse: neither }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: none } } }
-      - { facts: { adult-died: no, adult-abuse-serious: yes }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: [DU-E-14] } } }
+      - { facts: { adult-died: no, adult-abuse-serious: yes }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: [NA-A-01] } } }
       - { facts: { adult-died: no, adult-abuse-serious: no }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: none } } }
       - { facts: { working-concern: no, adult-abuse-serious: yes }, when: { decide: sar-decision, option: no-review }, then: { marked: { note: none } } }
-      - { facts: { adult-abuse: known }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: [DU-E-14] } } }
+      - { facts: { adult-abuse: known }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: [NA-A-01] } } }
       - { facts: { working-concern: no }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: none } } }
       - { facts: { in-area: no }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: none } } }
       - { facts: { adult-abuse: neither }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: none } } }
-      - { facts: { adult-died: no, adult-abuse-serious: yes }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: [DU-E-14] } } }
+      - { facts: { adult-died: no, adult-abuse-serious: yes }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: [NA-A-01] } } }
       - { facts: { adult-died: no, adult-abuse-serious: no }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: none } } }
       - { facts: { working-concern: no, adult-abuse-serious: yes }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: none } } }
 

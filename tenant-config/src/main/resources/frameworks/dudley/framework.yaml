@@ -28,7 +28,7 @@ documents:
   Working Together: Working Together to Safeguard Children
 
 national documents: [Working Together]
-national rules: [DU-E-02, DU-E-03, DU-E-04, DU-E-05, DU-E-06, DU-E-14, DU-H-01, DU-K-01, DU-K-02, DU-K-03, DU-P-05, DU-R-01]
+national rules: [DU-E-02, DU-E-03, DU-E-04, DU-E-05, DU-E-06, DU-H-01, DU-K-01, DU-K-02, DU-K-03, DU-P-05, DU-R-01]
 
 calendar:
   bank holidays: england-and-wales
@@ -1095,7 +1095,7 @@ reviews:
           other-steps:
             name: Other steps
             counts as: learning-review
-            rule: DU-E-14
+            rule: NA-A-01
             says: The Board must arrange a Safeguarding Adult Review if either duty to review applies.
             cites: Framework, Adult Legislation
             level: warn
@@ -1104,7 +1104,7 @@ reviews:
           no-review:
             name: No review
             counts as: no-further-action
-            rule: DU-E-14
+            rule: NA-A-01
             when: { none of: [{ all of: [{ fact: in-area }, { fact: adult-abuse, is: [known, suspected] }, { any of: [{ all of: [{ fact: adult-died }, { fact: working-concern }] }, { all of: [{ none of: [{ fact: adult-died }] }, { fact: adult-abuse-serious }] }] }] }] }
         if they disagree: not set
         asks:

@@ -274,6 +274,6 @@ class BuilderFormTest {
     dudley.save(decision, "new-option.1.name: Single agency", "new-option.1.effect: closes");
 
     assertThat(dudley.value(decision + ".options.single-agency.when")).contains("adult-died");
-    assertThat(dudley.value(decision + ".options.single-agency.rule")).isEqualTo("DU-E-14");
+    assertThat(dudley.value(decision + ".options.single-agency.rule")).isEqualTo("NA-A-01");
   }
 }
