@@ -27,6 +27,9 @@ import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileTextRepository;
 import org.candour.application.store.notes.NoteRepository;
 import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.application.store.publication.ReleaseRepository;
+import org.candour.application.store.publication.ReleaseRow;
+import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.Test;
@@ -190,5 +193,36 @@ class PendingWorkTest {
 
     db.run(tx -> tx.repository(FileRepository.class).erase(db.here(), id, 1));
     assertThat(pending(db)).containsExactly("FILES");
+  }
+
+  @Test
+  void the_public_copy_of_a_report_is_not_work(TestStore db) {
+    String id = db.openCase(db.here());
+    db.run(
+        tx -> {
+          FileRepository files = tx.repository(FileRepository.class);
+          files.begin(db.here(), "copy", false, TestStore.NOW);
+          files.complete(db.here(), "copy", TestStore.sha(), 0, FileRow.Scan.NONE);
+        });
+    assertThat(pending(db)).containsExactly("FILES");
+
+    ReleaseRow release =
+        new ReleaseRow(
+            "r1",
+            id,
+            ReleaseKind.REVIEW,
+            "Child A",
+            "A summary.",
+            "",
+            "",
+            "",
+            1,
+            LocalDate.of(2026, 3, 2),
+            TestStore.NOW,
+            false,
+            List.of(new ReleaseRow.PublicFile("copy", "Report", "application/pdf", "pdf", 1)));
+    db.run(tx -> tx.repository(ReleaseRepository.class).save(db.here(), release));
+
+    assertThat(pending(db)).isEmpty();
   }
 }

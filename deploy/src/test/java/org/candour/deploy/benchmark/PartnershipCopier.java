@@ -149,6 +149,10 @@ final class PartnershipCopier {
           insert("template_" + table, table, column -> inTemplate(table, column, people))
               + " from %s where partnership = '%s'".formatted(table, MODEL));
     }
+    // packs and publications are not copied, so their files would look abandoned
+    execute(
+        connection,
+        "delete from template_attached_file where id not in (select file from template_file_entry)");
   }
 
   /** Marks people, and dates the last writes a day back so that no job waits for them to settle. */
