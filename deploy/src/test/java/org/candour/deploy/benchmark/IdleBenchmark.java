@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.candour.application.store.VisitSchedule;
 import org.candour.deploy.admin.InstallationFixture;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -18,8 +17,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 @DisplayName("Benchmark of an idle service")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
 class IdleBenchmark {
-  /** Long enough for the first run of every job, and for the visits that follow what it writes. */
-  private static final Duration SETTLE = VisitSchedule.SETTLING_TIME.plusMinutes(4);
+  /** Long enough for the first run of every job. */
+  private static final Duration SETTLE = Duration.ofSeconds(200);
 
   @Test
   void with_few_partnerships_and_with_many() throws Exception {
