@@ -132,7 +132,7 @@ class KeycloakAccountsIT {
             .formatted(address, PASSWORD));
   }
 
-  /** Another realm stands in for the organisation's own provider. */
+  /** A second realm simulates the organisation's identity provider. */
   private void createProvider(String alias, String... addresses) {
     keycloak.realms(
         "POST",

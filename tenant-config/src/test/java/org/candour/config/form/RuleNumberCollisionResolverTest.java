@@ -103,7 +103,7 @@ class RuleNumberCollisionResolverTest {
     Map<String, List<String>> sent = new HashMap<>(form.currentValues());
     assertEquals(List.of(), form.edits(name -> sent.getOrDefault(name, List.of())));
     sent.put(RuleForm.NUMBER, List.of("own"));
-    String mended = YamlEdits.apply(same, form.edits(name -> sent.getOrDefault(name, List.of())));
-    assertEquals(same.replace("ST-A-12, says: Ten", "ST-A-13, says: Ten"), mended);
+    String edited = YamlEdits.apply(same, form.edits(name -> sent.getOrDefault(name, List.of())));
+    assertEquals(same.replace("ST-A-12, says: Ten", "ST-A-13, says: Ten"), edited);
   }
 }
