@@ -218,6 +218,12 @@ final class DecisionValidator {
                       + String.join(", ", labels)
                       + ".")
               .withRule(step.rule()));
+    } else if (DecisionOptions.onlyWarns(step, choice.get())) {
+      // Flags are permanent, so this one leaves out the case details that the reason quotes.
+      String flag = "“" + choice.get().label() + "” goes against the policy in this case.";
+      new DecisionOptions(context.assessment().facts())
+          .unavailableReason(step, choice.get())
+          .ifPresent(reason -> result.addViolation(reason, flag));
     } else {
       result.addViolation(
           new DecisionOptions(context.assessment().facts()).unavailableReason(step, choice.get()));
