@@ -3,6 +3,7 @@ package org.candour.persistence;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.JpaReply;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.persistence.sql.Sql;
+import org.jspecify.annotations.Nullable;
 
 record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestRepository {
 
@@ -65,19 +67,24 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
   }
 
   @Override
-  public void logRead(PartnershipId partnership, AccessLogRow read) {
-    sql.insertNew(
-        "insert into reading (partnership, id, person, read_at, operation, subject, part, capacity,"
-            + " refused) values (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        partnership.value(),
-        read.id(),
-        read.person().value(),
-        SqlTimestamps.forStorage(read.at()),
-        read.what().name(),
-        read.subject().orElse(null),
-        read.part(),
-        read.capacity(),
-        read.refused());
+  public void logReads(PartnershipId partnership, List<AccessLogRow> reads) {
+    sql.insertNewRows(
+        "reading (partnership, id, person, read_at, operation, subject, part, capacity, refused)",
+        reads.stream()
+            .sorted(Comparator.comparing(AccessLogRow::id)) // the same lock order for every writer
+            .map(
+                read ->
+                    Arrays.<@Nullable Object>asList(
+                        partnership.value(),
+                        read.id(),
+                        read.person().value(),
+                        SqlTimestamps.forStorage(read.at()),
+                        read.what().name(),
+                        read.subject().orElse(null),
+                        read.part(),
+                        read.capacity(),
+                        read.refused()))
+            .toList());
   }
 
   @Override

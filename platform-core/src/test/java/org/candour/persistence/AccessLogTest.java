@@ -6,7 +6,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.candour.application.store.AccessLogRow;
 import org.candour.application.store.AccessLogRowFixture;
 import org.candour.application.store.ReadKind;
@@ -36,6 +38,16 @@ class AccessLogTest {
             true);
     db.run(tx -> tx.requests().logRead(db.here(), refused));
     assertEquals(List.of(refused), page(db, subject, 1));
+  }
+
+  @Test
+  void stores_the_new_entries_of_a_batch_that_holds_a_duplicate(TestStore db) {
+    String subject = db.openCase(db.here());
+    List<AccessLogRow> reads =
+        Stream.generate(() -> TestStore.read(TestStore.id(), subject)).limit(3).toList();
+    db.run(tx -> tx.requests().logRead(db.here(), reads.get(1)));
+    db.run(tx -> tx.requests().logReads(db.here(), reads));
+    assertEquals(Set.copyOf(reads), Set.copyOf(page(db, subject, 1)));
   }
 
   @Test

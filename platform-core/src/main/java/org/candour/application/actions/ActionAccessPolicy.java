@@ -1,13 +1,17 @@
 package org.candour.application.actions;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
+import org.candour.application.request.StoredCase;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.actions.ActionAccessScope;
 import org.candour.application.store.actions.ActionFilter;
@@ -17,7 +21,10 @@ import org.candour.engine.Engine;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.CaseVisibilityFilter;
 import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.actions.CaseActions;
 import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -30,28 +37,53 @@ public record ActionAccessPolicy(RequestContext request) {
    * The actions of a case that are visible to the user.
    *
    * @param whole whether the user can also access the case
-   * @param plan the visible recommendations and actions; it has no recommendations without case
-   *     access
+   * @param actions the visible part of the plan; it has no recommendations without case access
    */
-  public record VisibleActions(
-      CaseRow row, PartnershipData.Loaded loaded, boolean whole, ActionPlan plan) {}
+  public record VisibleActions(CaseRow row, CaseFile caseFile, boolean whole, CaseActions actions) {
+    public ActionPlan plan() {
+      return actions.plan();
+    }
+  }
 
   /** Returns the visible actions of a case, or empty if there are none for the user. */
   public Optional<VisibleActions> visibleIn(CaseRow row) {
-    Optional<RequestContext.OpenedCase> opened =
-        request.open(row).filter(openedCase -> openedCase.undeclared().isEmpty());
     PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
-    CaseVisibilityFilter visibility =
-        Engine.visibility(loaded.caseFile(), loaded.assessment(), request.person());
-    if (opened.isPresent()) {
-      return Optional.of(
-          new VisibleActions(
-              row, loaded, true, visibility.of(loaded.assessment()).assessment().plan()));
+    return visibleIn(row, loaded.caseFile(), loaded.assessment());
+  }
+
+  /** The same for several cases, read together. The result is by case id. */
+  Map<String, VisibleActions> visibleIn(Collection<String> caseIds) {
+    List<CaseRow> rows = request.tx().cases().byIds(request.partnership(), caseIds);
+    List<StoredCase> cases = request.data().listedCases(rows);
+    Map<String, VisibleActions> visible = new HashMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      visibleIn(rows.get(i), cases.get(i).caseFile())
+          .ifPresent(seen -> visible.put(seen.row().id(), seen));
     }
-    ActionPlan own = visibility.ownActions();
-    return own.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new VisibleActions(row, loaded, false, own));
+    return visible;
+  }
+
+  /** The business unit sees the whole plan, whatever state the case's steps are in. */
+  private Optional<VisibleActions> visibleIn(CaseRow row, CaseFile caseFile) {
+    if (request.caller().inBusinessUnit()
+        && !Engine.access(caseFile).excluded().containsKey(request.person())) {
+      return Optional.of(
+          new VisibleActions(row, caseFile, true, CaseActions.in(caseFile, request.now())));
+    }
+    return visibleIn(row, caseFile, Engine.assess(caseFile, request.now(), request.now()));
+  }
+
+  private Optional<VisibleActions> visibleIn(
+      CaseRow row, CaseFile caseFile, Assessment assessment) {
+    CaseVisibilityFilter visibility = Engine.visibility(caseFile, assessment, request.person());
+    boolean whole =
+        Engine.checkAccess(caseFile, assessment, request.person()).open()
+            && Engine.outstandingDeclarations(caseFile, assessment, request.person()).isEmpty();
+    ActionPlan plan =
+        whole ? visibility.of(assessment).assessment().plan() : visibility.ownActions();
+    return whole || !plan.isEmpty()
+        ? Optional.of(new VisibleActions(row, caseFile, whole, CaseActions.of(assessment, plan)))
+        : Optional.empty();
   }
 
   private Authority authority() {
@@ -60,33 +92,46 @@ public record ActionAccessPolicy(RequestContext request) {
 
   /** The same across all cases. The projection finds the candidates; each case's view decides. */
   public List<ActionItem> list(ActionFilter filter) {
+    return list(filter, this::visibleIn);
+  }
+
+  /** Lists the actions, calling the function with the ids of the cases that have to be checked. */
+  List<ActionItem> list(
+      ActionFilter filter, Function<Collection<String>, Map<String, VisibleActions>> cases) {
+    ActionAccessScope scope = scope();
     List<ActionItem> candidates =
-        request
-            .tx()
-            .repository(ActionRepository.class)
-            .list(request.partnership(), scope(), filter);
+        request.tx().repository(ActionRepository.class).list(request.partnership(), scope, filter);
     if (request.caller().inBusinessUnit()) {
       return candidates;
     }
-    Map<String, ActionPlan> plans = new HashMap<>();
+    Predicate<ActionItem> certain = visibleInAnyCase(scope);
+    Map<String, VisibleActions> checked =
+        cases.apply(
+            candidates.stream()
+                .filter(certain.negate())
+                .map(item -> item.row().caseId())
+                .collect(Collectors.toSet()));
     return candidates.stream()
         .filter(
-            item ->
-                plans
-                    .computeIfAbsent(item.row().caseId(), this::plan)
-                    .action(item.row().action())
-                    .isPresent())
+            certain.or(
+                item ->
+                    Optional.ofNullable(checked.get(item.row().caseId()))
+                        .flatMap(seen -> seen.plan().action(item.row().action()))
+                        .isPresent()))
         .toList();
   }
 
-  private ActionPlan plan(String caseId) {
-    return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), caseId)
-        .flatMap(this::visibleIn)
-        .map(VisibleActions::plan)
-        .orElseGet(ActionPlan::none);
+  /** Only a blind step can hide an action from its owner. */
+  private Predicate<ActionItem> visibleInAnyCase(ActionAccessScope scope) {
+    boolean blind =
+        request.data().history().versions().stream()
+            .flatMap(framework -> framework.reviews().values().stream())
+            .anyMatch(type -> !type.blind().isEmpty());
+    return item ->
+        !blind
+            && (scope.answers().contains(item.row().agency())
+                || (scope.agencies().contains(item.row().agency())
+                    && item.row().person().equals(Optional.of(scope.person()))));
   }
 
   private ActionAccessScope scope() {

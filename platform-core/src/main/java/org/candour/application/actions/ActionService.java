@@ -114,7 +114,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
     new CaseCommandHandler(context)
         .append(
             seen.row(),
-            seen.loaded().journal(),
+            context.data().caseFile(seen.row(), context.request().now()).journal(),
             List.of(
                 new ActionReported(
                     command.action(),

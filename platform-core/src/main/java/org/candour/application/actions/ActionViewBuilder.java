@@ -12,10 +12,11 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ActionStatus.Update;
-import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.KnownEntry;
 
 /** Builds the {@link ActionView}s for a user. */
@@ -25,7 +26,7 @@ record ActionViewBuilder(RequestContext request) {
     return seen.plan().actions().stream().map(action -> of(seen, action)).toList();
   }
 
-  private ActionView of(ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
+  ActionView of(ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
     Map<String, String> names = request.data().names();
     return new ActionView(
         request.caller(),
@@ -45,19 +46,13 @@ record ActionViewBuilder(RequestContext request) {
             .distinct()
             .filter(names::containsKey)
             .collect(Collectors.toMap(Function.identity(), names::get)),
-        seen.loaded()
-            .assessment()
-            .review(action.review())
-            .flatMap(review -> action.checkDue(review.type())),
-        seen.loaded()
-            .assessment()
-            .review(action.review())
-            .flatMap(review -> action.typeIn(review.type())));
+        seen.actions().typeOf(action).flatMap(action::checkDue),
+        seen.actions().typeOf(action).flatMap(action::typeIn));
   }
 
   private static List<String> evidence(
       ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
-    return KnownEntry.upTo(Instant.MAX, seen.loaded().journal().entries()).stream()
+    return KnownEntry.upTo(Instant.MAX, seen.caseFile().journal()).stream()
         .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
         .filter(FileAttached.class::isInstance)
@@ -71,14 +66,14 @@ record ActionViewBuilder(RequestContext request) {
   }
 
   private static List<String> origin(ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
-    Optional<ReviewStatus> review = seen.loaded().assessment().review(action.review());
+    Optional<ReviewType> type = seen.actions().typeOf(action);
     return Stream.concat(
-            review.map(reviewStatus -> reviewStatus.type().name()).stream(),
+            type.map(ReviewType::name).stream(),
             action
                 .step()
                 .filter(step -> seen.whole())
-                .flatMap(step -> review.flatMap(reviewStatus -> reviewStatus.step(step)))
-                .map(step -> step.step().name())
+                .flatMap(step -> type.flatMap(found -> found.step(step)))
+                .map(Step::name)
                 .stream())
         .toList();
   }

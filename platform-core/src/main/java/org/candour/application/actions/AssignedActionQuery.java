@@ -37,11 +37,9 @@ public record AssignedActionQuery(RequestContext request) {
 
   /** Loads an action's summary from its case and logs the access. */
   public Optional<Summary> summarise(ActionItem item) {
-    return request
-        .tx()
-        .cases()
-        .byId(request.partnership(), item.row().caseId())
-        .flatMap(new ActionAccessPolicy(request)::visibleIn)
+    String caseId = item.row().caseId();
+    return Optional.ofNullable(
+            new ActionAccessPolicy(request).visibleIn(List.of(caseId)).get(caseId))
         .flatMap(
             seen -> seen.plan().action(item.row().action()).map(action -> summarise(seen, action)));
   }

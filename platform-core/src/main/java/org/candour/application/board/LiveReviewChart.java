@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.application.disclosure.Count;
 import org.candour.application.disclosure.Disclosure;
@@ -16,12 +18,16 @@ import org.candour.application.figures.Counting;
 import org.candour.application.figures.FullReviews;
 import org.candour.application.figures.Viewpoint;
 import org.candour.application.request.RequestContext;
+import org.candour.application.request.StoredCase;
+import org.candour.application.store.CaseRow;
 import org.candour.document.chart.Chart;
 import org.candour.document.chart.LegendEntry;
 import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.progress.ClockSnapshot;
@@ -66,8 +72,9 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
       return Chart.empty(TOPIC, headline, "A review is drawn only for those who can open it.");
     }
     List<String> phases = new ArrayList<>(List.of(FIRST_PHASE));
-    List<StackedBars.Bar> bars =
-        open.stream().limit(MAX_BARS).map(row -> bar(row, phases)).toList();
+    List<CountedRow> drawn = open.stream().limit(MAX_BARS).toList();
+    Map<String, Assessment> cases = assess(drawn);
+    List<StackedBars.Bar> bars = drawn.stream().map(row -> bar(row, cases, phases)).toList();
     String note =
         (bars.stream().anyMatch(bar -> bar.target().isPresent())
                 ? "A dashed line marks each review’s own target."
@@ -129,8 +136,24 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
         + (late.text().equals("1") ? " is past its target" : " are past their targets");
   }
 
-  private StackedBars.Bar bar(CountedRow row, List<String> legend) {
-    List<Phase> phases = phases(row);
+  /** Returns the reviews' cases by id. */
+  private Map<String, Assessment> assess(List<CountedRow> rows) {
+    List<CaseRow> cases =
+        request
+            .tx()
+            .cases()
+            .byIds(
+                request.partnership(), rows.stream().map(row -> row.review().subject()).toList());
+    return request.data().listedCases(cases).stream()
+        .map(StoredCase::caseFile)
+        .collect(
+            Collectors.toMap(
+                caseFile -> caseFile.subject().id(),
+                caseFile -> Engine.assess(caseFile, request.now(), request.now())));
+  }
+
+  private StackedBars.Bar bar(CountedRow row, Map<String, Assessment> cases, List<String> legend) {
+    List<Phase> phases = phases(row, cases);
     List<StackedBars.Part> parts = new ArrayList<>();
     for (int index = 0; index < phases.size(); index++) {
       Phase phase = phases.get(index);
@@ -156,14 +179,11 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
   }
 
   /** Returns the phases reached since the decision, each from the day that its step opened. */
-  private List<Phase> phases(CountedRow row) {
+  private List<Phase> phases(CountedRow row, Map<String, Assessment> cases) {
     List<Phase> phases = new ArrayList<>(List.of(new Phase(FIRST_PHASE, row.day())));
     Optional<ReviewStatus> review =
-        request
-            .data()
-            .caseFile(row.review().subject(), request.now())
-            .assessment()
-            .review(row.review().review());
+        Optional.ofNullable(cases.get(row.review().subject()))
+            .flatMap(assessment -> assessment.review(row.review().review()));
     review.stream()
         .flatMap(
             status ->

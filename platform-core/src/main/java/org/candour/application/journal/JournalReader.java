@@ -9,7 +9,6 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -47,18 +46,17 @@ public final class JournalReader {
               .map(c -> JournalFormat.readValue(c.array()))
               .orElseGet(Value.Erased::new));
     }
-    return sealed.stream()
-        .map(entry -> entry.withEvent(withPersonalValues(entry.what(), open)))
-        .toList();
+    return sealed.stream().map(entry -> withPersonalValues(entry, open)).toList();
   }
 
-  private static JournalEvent withPersonalValues(JournalEvent event, Map<String, Value> open) {
-    if (event.answers().isEmpty()) {
-      return event;
+  private static JournalEntry withPersonalValues(JournalEntry entry, Map<String, Value> open) {
+    Map<String, Value> sealed = entry.what().answers();
+    if (sealed.isEmpty() || sealed.values().stream().noneMatch(Value.Personal.class::isInstance)) {
+      return entry;
     }
     Map<String, Value> answers = new HashMap<>();
-    event.answers().forEach((id, value) -> answers.put(id, withPersonalValues(value, open)));
-    return event.withAnswers(answers);
+    sealed.forEach((id, value) -> answers.put(id, withPersonalValues(value, open)));
+    return entry.withEvent(entry.what().withAnswers(answers));
   }
 
   private static Value withPersonalValues(Value value, Map<String, Value> open) {

@@ -31,6 +31,17 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
         caller.who(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), false);
   }
 
+  /** Logs an access to each case in a list. */
+  public void logAccesses(Caller caller, ReadKind kind, List<String> caseIds) {
+    String capacity = String.join(", ", caller.capacities());
+    tx.requests()
+        .logReads(
+            p,
+            caseIds.stream()
+                .map(id -> row(caller.who(), kind, Optional.of(id), "", capacity, false))
+                .toList());
+  }
+
   /**
    * Logs an access to a case's paper, or its refusal.
    *
@@ -109,24 +120,31 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
       String part,
       String capacity,
       boolean refused) {
+    tx.requests().logRead(p, row(user, kind, caseId, part, capacity, refused));
+  }
+
+  private AccessLogRow row(
+      TenantUser user,
+      ReadKind kind,
+      Optional<String> caseId,
+      String part,
+      String capacity,
+      boolean refused) {
     String id =
         Ids.of(
             now.truncatedTo(ChronoUnit.MINUTES),
             String.join(
                     "|", user.person().value(), kind.name(), caseId.orElse(""), "" + refused, part)
                 .getBytes(StandardCharsets.UTF_8));
-    tx.requests()
-        .logRead(
-            p,
-            new AccessLogRow(
-                id,
-                user.person(),
-                now,
-                kind,
-                caseId,
-                truncate(part, MAX_PART_LENGTH),
-                truncate(capacity, MAX_CAPACITY_LENGTH),
-                refused));
+    return new AccessLogRow(
+        id,
+        user.person(),
+        now,
+        kind,
+        caseId,
+        truncate(part, MAX_PART_LENGTH),
+        truncate(capacity, MAX_CAPACITY_LENGTH),
+        refused);
   }
 
   private static String truncate(String text, int longest) {

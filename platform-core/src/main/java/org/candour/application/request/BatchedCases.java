@@ -53,6 +53,9 @@ final class BatchedCases extends AbstractList<StoredCase> {
 
   private List<CaseRow> batchFrom(int start) {
     List<CaseRow> candidates = rows.subList(start, Math.min(rows.size(), start + MAX_CASES));
+    if (candidates.size() == 1) {
+      return candidates;
+    }
     Map<String, Long> bytes = sizes.apply(candidates.stream().map(CaseRow::id).toList());
     long total = 0;
     int count = 0;

@@ -1,8 +1,11 @@
 package org.candour.application.request;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.candour.application.journal.JournalReader;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.store.CaseRow;
@@ -40,6 +43,28 @@ final class CaseJournalCache {
                         journals.of(partnership, row.id())));
     kept.put(key, read);
     return read;
+  }
+
+  /** The same for several cases, by id, with one query for those that are not cached. */
+  Map<String, PartnershipData.Journal> loadAll(
+      PartnershipId partnership, List<CaseRow> rows, JournalRepository journals) {
+    Map<String, PartnershipData.Journal> all = new HashMap<>();
+    for (CaseRow row : rows) {
+      kept.get(List.of(partnership.value(), row.id()))
+          .filter(known -> JournalWriter.tag(known.head()).equals(row.tag()))
+          .ifPresent(known -> all.put(row.id(), known));
+    }
+    List<String> missing =
+        rows.stream().map(CaseRow::id).filter(id -> !all.containsKey(id)).toList();
+    journals.ofAll(partnership, missing).stream()
+        .collect(Collectors.groupingBy(StoredEntry::subject))
+        .forEach(
+            (id, entries) -> {
+              PartnershipData.Journal read = with(PartnershipData.Journal.empty(), id, entries);
+              kept.put(List.of(partnership.value(), id), read);
+              all.put(id, read);
+            });
+    return all;
   }
 
   /**

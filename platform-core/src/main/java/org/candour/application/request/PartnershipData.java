@@ -236,27 +236,46 @@ public final class PartnershipData {
     return new BatchedCases(rows, ids -> tx.journals().valueSizes(p, ids), this::loadBatch);
   }
 
+  /**
+   * The same for the cases on a page, whose journals are taken from the shared cache and added to
+   * it. Work on all of a partnership's cases would evict those of other users.
+   */
+  public List<StoredCase> listedCases(List<CaseRow> rows) {
+    return written.isEmpty() && rows.size() <= BatchedCases.MAX_CASES
+        ? new BatchedCases(rows, ids -> tx.journals().valueSizes(p, ids), this::loadCachedBatch)
+        : storedCases(rows);
+  }
+
   private List<StoredCase> loadBatch(List<CaseRow> rows) {
-    List<String> ids = rows.stream().map(CaseRow::id).toList();
     Map<String, List<StoredEntry>> entries =
-        tx.journals().ofAll(p, ids).stream().collect(Collectors.groupingBy(StoredEntry::subject));
+        tx.journals().ofAll(p, rows.stream().map(CaseRow::id).toList()).stream()
+            .collect(Collectors.groupingBy(StoredEntry::subject));
+    return withPersonalValues(
+        rows,
+        id ->
+            JournalReader.withCommitments(
+                JournalSubject.ofCase(id), entries.getOrDefault(id, List.of())));
+  }
+
+  private List<StoredCase> loadCachedBatch(List<CaseRow> rows) {
+    Map<String, Journal> journals = cache.loadAll(p, rows, tx.journals());
+    return withPersonalValues(rows, id -> journals.getOrDefault(id, Journal.empty()).entries());
+  }
+
+  private List<StoredCase> withPersonalValues(
+      List<CaseRow> rows, Function<String, List<JournalEntry>> entries) {
     Map<String, List<StoredValue>> values =
-        tx.journals().valuesOfAll(p, ids).stream()
+        tx.journals().valuesOfAll(p, rows.stream().map(CaseRow::id).toList()).stream()
             .collect(Collectors.groupingBy(StoredValue::subject));
     return rows.stream()
         .map(
             row ->
                 new StoredCase(
                     row.reference(),
-                    new CaseFile(
-                        JournalSubject.ofCase(row.id()),
-                        JournalReader.read(
-                            JournalSubject.ofCase(row.id()),
-                            entries.getOrDefault(row.id(), List.of()),
-                            values.getOrDefault(row.id(), List.of())),
-                        history,
-                        calendar,
-                        appointments)))
+                    asCaseFile(
+                        row.id(),
+                        JournalReader.withPersonalValues(
+                            entries.apply(row.id()), values.getOrDefault(row.id(), List.of())))))
         .toList();
   }
 

@@ -20,6 +20,9 @@ public interface CaseRepository {
 
   Optional<CaseRow> byId(PartnershipId partnership, String id);
 
+  /** Returns those of these cases that exist. */
+  List<CaseRow> byIds(PartnershipId partnership, Collection<String> ids);
+
   Optional<CaseRow> byReference(PartnershipId partnership, String reference);
 
   /** Whether the partnership has any case that is not a matter. */

@@ -29,7 +29,12 @@ public interface RequestRepository {
   long countUnchained(PartnershipId partnership);
 
   /** Adds an access log entry, unless one with the same id exists. */
-  void logRead(PartnershipId partnership, AccessLogRow read);
+  default void logRead(PartnershipId partnership, AccessLogRow read) {
+    logReads(partnership, List.of(read));
+  }
+
+  /** Adds those of the access log entries whose ids are new. */
+  void logReads(PartnershipId partnership, List<AccessLogRow> reads);
 
   /**
    * Returns page {@code number} (from 1) of a subject's access log, 25 entries to a page, newest

@@ -99,7 +99,7 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
 
   private Map<String, CaseProgress> replay(List<CaseRow> cases) {
     Map<String, CaseProgress> progress = new HashMap<>();
-    List<StoredCase> stored = request.data().storedCases(cases);
+    List<StoredCase> stored = request.data().listedCases(cases);
     for (int i = 0; i < cases.size(); i++) {
       progress.put(cases.get(i).id(), visibleIn(stored.get(i).caseFile()));
     }

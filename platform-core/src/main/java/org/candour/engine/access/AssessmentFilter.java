@@ -23,6 +23,7 @@ import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.EndorsementHistory;
+import org.candour.engine.assessment.LazyList;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
@@ -66,10 +67,12 @@ record AssessmentFilter(
         reads ? assessment.facts() : facts(assessment),
         reviews,
         assessment.itself().map(this::review),
-        assessment.findings().stream()
-            .filter(finding -> !withheld.contains(finding.place()))
-            .filter(finding -> reads || isVisible(finding.place()))
-            .toList(),
+        new LazyList<>(
+            () ->
+                assessment.findings().stream()
+                    .filter(finding -> !withheld.contains(finding.place()))
+                    .filter(finding -> reads || isVisible(finding.place()))
+                    .toList()),
         assessment.mistake(),
         reader.audits() ? assessment.toLookAt() : List.of(),
         assessment.plan().isEmpty()

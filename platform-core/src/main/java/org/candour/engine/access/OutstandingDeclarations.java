@@ -11,6 +11,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -31,9 +32,8 @@ public final class OutstandingDeclarations {
             .orElse(List.of());
     if (asked.isEmpty()
         || assessment.matter().isPresent()
-        || AccessProfile.of(
-                caseFile.frameworks(), caseFile.appointments(), person, assessment.about())
-            .everyCase()
+        || Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments())
+            .partnershipWidePost(person)
             .isPresent()) {
       return List.of();
     }

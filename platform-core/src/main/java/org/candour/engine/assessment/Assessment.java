@@ -37,8 +37,8 @@ public record Assessment(
     ActionPlan plan) {
   public Assessment {
     reviews = List.copyOf(reviews);
-    findings = List.copyOf(findings);
-    toLookAt = List.copyOf(toLookAt);
+    findings = LazyList.orCopy(findings);
+    toLookAt = LazyList.orCopy(toLookAt);
   }
 
   /** Creates an assessment with no mistake, work list items or action plan. */

@@ -16,8 +16,10 @@ import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.validation.FactsAnswered;
 import org.candour.engine.validation.KnownEntry;
+import org.jspecify.annotations.Nullable;
 
 /** A case's journal indexed in one pass: its current facts and the entries of each review. */
 public final class CaseJournalIndex {
@@ -28,6 +30,9 @@ public final class CaseJournalIndex {
   private final Map<String, ReviewJournalIndex> reviews = new LinkedHashMap<>();
   private Optional<String> reference = Optional.empty();
   private Optional<ReviewJournalIndex> itself = Optional.empty();
+
+  private @Nullable Contacts contacts;
+  private @Nullable ActionPlan plan;
 
   public CaseJournalIndex(Instant knownAt, CaseFile caseFile) {
     all = KnownEntry.upTo(knownAt, caseFile.journal());
@@ -107,5 +112,21 @@ public final class CaseJournalIndex {
 
   public List<KnownEntry> all() {
     return all;
+  }
+
+  /** Returns the case's contacts, which all its reviews share. */
+  Contacts contacts() {
+    if (contacts == null) {
+      contacts = Contacts.of(all);
+    }
+    return contacts;
+  }
+
+  /** Returns the recommendations and actions of all the case's reviews. */
+  public ActionPlan plan() {
+    if (plan == null) {
+      plan = ActionPlan.of(all);
+    }
+    return plan;
   }
 }

@@ -15,7 +15,7 @@ record FigureReader(CaseJournalIndex index, String review) {
       case CANDIDATES -> Optional.of((long) commission().candidates().size());
       case OPEN_ACTIONS ->
           Optional.of(
-              ActionPlan.of(index.all()).actions().stream()
+              index.plan().actions().stream()
                   .filter(action -> action.review().equals(review) && action.state().isOpen())
                   .count());
     };

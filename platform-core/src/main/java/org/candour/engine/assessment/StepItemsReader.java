@@ -31,7 +31,6 @@ final class StepItemsReader {
   private final ReviewJournalIndex review;
   private final CaseJournalIndex index;
   private final Instant about;
-  private @Nullable Contacts contacts;
   private @Nullable List<ActionStatus> actions;
 
   StepItemsReader(
@@ -270,16 +269,13 @@ final class StepItemsReader {
   }
 
   private Contacts contacts() {
-    if (contacts == null) {
-      contacts = Contacts.of(index.all());
-    }
-    return contacts;
+    return index.contacts();
   }
 
   private List<ActionStatus> actions() {
     if (actions == null) {
       actions =
-          ActionPlan.of(index.all()).actions().stream()
+          index.plan().actions().stream()
               .filter(action -> type.isOfCase() || action.review().equals(review.id()))
               .toList();
     }

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
-import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.Assessment.Attention;
 import org.candour.engine.assessment.CaseFile;
@@ -77,40 +76,40 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
     List<ReviewStatus> reviews = alone.stream().map(r -> r.blockedBy(blocks)).toList();
     AttentionItemSelector selector = new AttentionItemSelector(index);
     List<Attention> findings =
-        selector.unresolved(new OpenFindings(caseFile, index, reviews).all());
-    Set<Long> flaggedEntries = findings.stream().map(Attention::place).collect(Collectors.toSet());
+        new LazyList<>(() -> selector.unresolved(new OpenFindings(caseFile, index, reviews).all()));
     Assessment assessment =
         new Assessment(
             knownAt,
             about,
             index.reference(),
             index.facts(),
-            reviews.stream().map(r -> withOffers(index, r, flaggedEntries, blocks)).toList(),
+            reviews.stream().map(r -> withOffers(index, r, findings, blocks)).toList(),
             index
                 .itself()
                 .flatMap(reviewJournalIndex -> caseDuties(index, reviewJournalIndex, alone))
-                .map(review -> withOffers(index, review, flaggedEntries, blocks)),
+                .map(review -> withOffers(index, review, findings, blocks)),
             findings,
             Optional.empty(),
-            selector.all(findings),
-            ActionPlan.of(index.all()));
+            new LazyList<>(() -> selector.all(findings)),
+            index.plan());
     return ended(index, assessment);
   }
 
   private ReviewStatus withOffers(
       CaseJournalIndex index,
       ReviewStatus review,
-      Set<Long> flaggedEntries,
+      List<Attention> findings,
       DisagreementBlocks blocks) {
-    return review.withOffers(new LazyList<>(() -> offers(index, review, flaggedEntries, blocks)));
+    return review.withOffers(new LazyList<>(() -> offers(index, review, findings, blocks)));
   }
 
   private List<Offer> offers(
       CaseJournalIndex index,
       ReviewStatus review,
-      Set<Long> flaggedEntries,
+      List<Attention> findings,
       DisagreementBlocks blocks) {
-    Set<Long> open = new HashSet<>(flaggedEntries);
+    Set<Long> open =
+        findings.stream().map(Attention::place).collect(Collectors.toCollection(HashSet::new));
     review.steps().stream()
         .filter(step -> step.step() instanceof Step.Decision)
         .filter(new InvitedReconsideration(review)::of)

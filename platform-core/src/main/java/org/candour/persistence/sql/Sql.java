@@ -120,6 +120,20 @@ public record Sql(Connection connection) {
     }
   }
 
+  /** Inserts those of the rows whose keys are new, with one statement if they all are. */
+  public void insertNewRows(String into, List<? extends List<? extends @Nullable Object>> rows) {
+    try {
+      insert(into, rows, "");
+    } catch (SqlFailureException e) {
+      if (!e.isDuplicateKey()) {
+        throw e;
+      }
+      if (rows.size() > 1) {
+        rows.forEach(row -> insertNewRows(into, List.of(row)));
+      }
+    }
+  }
+
   private PreparedStatement prepare(String sql, List<? extends @Nullable Object> values)
       throws SQLException {
     PreparedStatement statement = connection.prepareStatement(sql);

@@ -67,6 +67,21 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
+  public List<CaseRow> byIds(PartnershipId partnership, Collection<String> ids) {
+    List<CaseRow> rows = new ArrayList<>();
+    for (List<String> batch : Sql.batches(List.copyOf(ids))) {
+      rows.addAll(
+          sql.query(
+              "select * from review_case where partnership = ? and id in ("
+                  + Sql.placeholders(batch)
+                  + ") order by id",
+              SqlCaseRepository::row,
+              Stream.concat(Stream.of(partnership.value()), batch.stream()).toList()));
+    }
+    return rows;
+  }
+
+  @Override
   public Optional<CaseRow> byReference(PartnershipId partnership, String reference) {
     return findByColumn(partnership, "reference", reference);
   }

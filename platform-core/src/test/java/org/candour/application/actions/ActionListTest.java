@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.PanelFixture;
 import org.candour.application.actions.ActionSearchCriteria.ProgressFilter;
 import org.candour.application.command.ActionCommand;
@@ -24,6 +25,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -40,6 +42,10 @@ class ActionListTest {
       panel.appoint("clerk", "icb", "agency", Optional.empty());
       panel.appoint("teacher", "schools", "agency", Optional.empty());
       panel.appoint("head", "schools", "agency", Optional.empty());
+      return in(panel);
+    }
+
+    static Agreed in(PanelFixture panel) {
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
               "rapid",
@@ -129,6 +135,39 @@ class ActionListTest {
             other + " " + action);
       }
     }
+  }
+
+  @Test
+  void are_listed_as_their_own_pages_show_them(TestStore db) {
+    Agreed all = Agreed.on(db);
+    done(all.reports("teacher", "action-1", Progress.DONE));
+    ActionSearchCriteria any = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
+    for (String person : List.of("manager", "officer", "teacher")) {
+      assertEquals(
+          Stream.of("action-2", "action-1").flatMap(id -> all.action(person, id).stream()).toList(),
+          all.panel().casework().actions().listAll(all.panel().who(person), any),
+          person);
+    }
+  }
+
+  @Test
+  void take_no_more_statements_for_more_cases_and_log_each(TestStore db) {
+    Agreed first = Agreed.on(db);
+    int forOne = statementsOfList(first, "manager");
+    List<Agreed> others = Stream.generate(() -> Agreed.in(first.panel())).limit(4).toList();
+    first.panel().appoint("deputy", "council", "post", Optional.of("manager"));
+    assertTrue(statementsOfList(first, "deputy") <= forOne + 1);
+    for (Agreed other : others) {
+      String id =
+          db.get(tx -> tx.cases().byReference(db.here(), other.reference())).orElseThrow().id();
+      assertTrue(
+          db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
+              .anyMatch(row -> row.what() == ReadKind.ACTIONS));
+    }
+  }
+
+  private static int statementsOfList(Agreed all, String person) {
+    return StatementRecorder.during(() -> all.seenBy(person, ActionSearchCriteria.open())).size();
   }
 
   @Test
