@@ -67,8 +67,18 @@ public class PackBuildJob implements Job {
             1,
             TimeUnit.MINUTES,
             new SynchronousQueue<>(),
-            Objects.requireNonNull(threads),
+            this::worker,
             new ThreadPoolExecutor.DiscardPolicy());
+  }
+
+  /** A pack keeps a core busy, so it gives way to requests. */
+  private Thread worker(Runnable work) {
+    return Objects.requireNonNull(threads)
+        .newThread(
+            () -> {
+              ThreadPriority.lower();
+              work.run();
+            });
   }
 
   @PreDestroy

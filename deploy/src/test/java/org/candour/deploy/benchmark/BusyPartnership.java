@@ -3,6 +3,7 @@ package org.candour.deploy.benchmark;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -11,32 +12,34 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;
 
 /** A demo partnership that builds one 300-page pack after another, and imports history. */
-record BusyPartnership(DemoSignInClient door, PageClient manager, SimulatedAgencyUser agency) {
+record BusyPartnership(DemoSignInClient door, PageClient manager) {
   static final int ROWS = 1_000;
   private static final Duration BETWEEN_IMPORTS = Duration.ofSeconds(10);
 
-  static BusyPartnership prepare(SmallHeapService running) throws Exception {
-    SimulatedAgencyUser agency = SimulatedAgencyUser.asked(running.door());
-    PackBenchmark.answers(agency);
-    PageClient manager = running.manager();
-    PackBenchmark.attaches(manager, agency.aCase() + "/files");
-    return new BusyPartnership(running.door(), manager, agency);
-  }
-
-  /** Returns the seconds that each pack took. The last one may end after {@code until}. */
+  /**
+   * Returns the seconds that each pack took. The last one may end after {@code until}. Each is for
+   * a new case with its own files, because a later pack of the same case is only a supplement.
+   */
   List<Double> buildPacks(long until) throws Exception {
     List<Double> seconds = new ArrayList<>();
     while (System.nanoTime() < until) {
+      SimulatedAgencyUser agency = SimulatedAgencyUser.asked(door);
+      PackBenchmark.answers(agency);
+      PackBenchmark.attaches(manager, agency.aCase() + "/files");
       long begin = System.nanoTime();
       String pack = manager.send(agency.answer().replaceFirst("/steps/.*", "/packs"), Map.of());
-      PageClient.link(PackBenchmark.awaitPack(manager, pack), "[^\"]+/pdf");
+      String page = PackBenchmark.awaitPack(manager, pack);
       seconds.add((System.nanoTime() - begin) / 1e9);
-      SampleUpload note = SampleUpload.of(("Note " + begin).getBytes(StandardCharsets.UTF_8));
-      manager.send(agency.aCase() + "/files", "files", "Note " + begin + ".txt", note, 303);
+      try (InputStream file = manager.file(PageClient.link(page, "[^\"]+/pdf"));
+          PDDocument pdf = Loader.loadPDF(file.readAllBytes())) {
+        assertThat(pdf.getNumberOfPages()).as("pages").isBetween(260, 350);
+      }
     }
     return seconds;
   }

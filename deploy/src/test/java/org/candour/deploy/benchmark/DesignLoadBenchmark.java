@@ -55,7 +55,8 @@ class DesignLoadBenchmark {
       progress("started");
       // as a production database would be sized; the embedded one is sized for the demo
       assertThat(service.query("set global innodb_buffer_pool_size = 2147483648")).isEmpty();
-      BusyPartnership busy = BusyPartnership.prepare(service.running());
+      BusyPartnership busy =
+          new BusyPartnership(service.running().door(), service.running().manager());
       List<SimulatedPageUser> signedIn = signIn(service);
       service.awaitFirstHeads();
       progress("signed in, and every tree head signed");

@@ -18,7 +18,7 @@ import org.candour.deploy.launch.RunningService;
 record MeasuredBuild(RunningService service, HttpClient http, String cookies, String token)
     implements AutoCloseable {
   /** The options of the shipped systemd unit that affect speed. */
-  private static final List<String> PRODUCTION = List.of("-Xmx2g");
+  private static final List<String> PRODUCTION = List.of("-Xmx2g", "-XX:+UseParallelGC");
 
   /**
    * The cost of one kind of request.
