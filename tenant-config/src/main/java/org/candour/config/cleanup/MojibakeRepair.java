@@ -23,11 +23,17 @@ final class MojibakeRepair {
       Pattern.compile(
           "[ÂÃ]" + SECOND + "|[ÄÅ][\u00A1-\u00BF]|â" + SECOND + "{2}|â€|ðŸ" + SECOND + "{2}");
 
+  /** The characters that a match can begin with. Searching for them is faster than the pattern. */
+  private static final String FIRST = "ÂÃÄÅâð";
+
   private static final int MAX_PASSES = 3;
 
   private MojibakeRepair() {}
 
   static String repair(String text, ErrorCollector errors) {
+    if (FIRST.chars().allMatch(first -> text.indexOf(first) < 0)) {
+      return text;
+    }
     String now = text;
     for (int times = 0; times < MAX_PASSES && MOJIBAKE.matcher(now).find(); times++) {
       now = MOJIBAKE.matcher(now).replaceAll(found -> Matcher.quoteReplacement(decode(found)));

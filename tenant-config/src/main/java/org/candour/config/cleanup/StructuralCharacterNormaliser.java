@@ -60,12 +60,10 @@ final class StructuralCharacterNormaliser {
 
   /** Returns the text with plain characters in every structural position. */
   static String normalise(String text) {
-    if (!ANY.matcher(text).find()) {
+    if (!hasSpecialCharacter(text)) {
       return text;
     }
-    String broken = BREAK_AT_THE_EDGE.matcher(text).replaceAll("");
-    broken = BREAK_BEFORE_A_KEY.matcher(broken).replaceAll("\n");
-    broken = OTHER_BREAK.matcher(broken).replaceAll(" ");
+    String broken = replaceBreaks(text);
     // If no line is indented with spaces, a tab counts as one level.
     boolean step = TABS.matcher(broken).find() && !BLANKS_FIRST.matcher(broken).find();
     StructuralCharacterNormaliser signs = new StructuralCharacterNormaliser(step ? "  " : "\t");
@@ -73,12 +71,31 @@ final class StructuralCharacterNormaliser {
         .replaceAll(line -> Matcher.quoteReplacement(signs.line(line.group())));
   }
 
+  /** Skips the pattern for printable ASCII, because a node reads every framework as it starts. */
+  private static boolean hasSpecialCharacter(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        return ANY.matcher(text).find(i);
+      }
+    }
+    return false;
+  }
+
+  private static String replaceBreaks(String text) {
+    if (BREAKS.chars().allMatch(character -> text.indexOf(character) < 0)) {
+      return text;
+    }
+    String broken = BREAK_AT_THE_EDGE.matcher(text).replaceAll("");
+    broken = BREAK_BEFORE_A_KEY.matcher(broken).replaceAll("\n");
+    return OTHER_BREAK.matcher(broken).replaceAll(" ");
+  }
+
   private String line(String line) {
     if (line.isBlank()) {
       return line;
     }
     String now = line;
-    if (ANY.matcher(line).find()) {
+    if (hasSpecialCharacter(line)) {
       now = INDENTATION.matcher(now).replaceFirst(m -> Matcher.quoteReplacement(blanks(m.group())));
       now = AFTER_A_KEY.matcher(item(now)).replaceAll("$1: ");
     }

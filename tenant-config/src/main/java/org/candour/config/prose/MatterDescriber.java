@@ -2,6 +2,7 @@ package org.candour.config.prose;
 
 import java.util.List;
 import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
@@ -59,7 +60,7 @@ record MatterDescriber(ReviewType type, MatterType matter) {
                         + " audits a random sample of decided cases. The worksheet for each case asks "
                         + Sentence.and(
                             ScrutinyRules.worksheet(type).stream()
-                                .map(ask -> FrameworkDisplayNames.quoted(ask.field().label()))
+                                .map(MatterDescriber::worksheetQuestion)
                                 .toList())
                         + ". Submitting the report completes "
                         + FrameworkDisplayNames.quoted(step.name())
@@ -79,6 +80,11 @@ record MatterDescriber(ReviewType type, MatterType matter) {
           "holds meeting actions",
           "One is opened for each group and year, to hold the actions from its meetings.");
     }
+  }
+
+  private static String worksheetQuestion(PathwayQuestion question) {
+    return FrameworkDisplayNames.quoted(question.field().label())
+        + (question.rule().isPresent() ? "" : " (optional)");
   }
 
   private void say(ClauseCollector clauses, String key, String sentence) {

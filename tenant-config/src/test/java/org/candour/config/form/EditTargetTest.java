@@ -189,7 +189,8 @@ class EditTargetTest {
   @Tag("long")
   void removalIsExactForEverySentence() {
     assertEquals(
-        List.of(), removals().stream().flatMap(removal -> removal.problems().stream()).toList());
+        List.of(),
+        removals().parallelStream().flatMap(removal -> removal.problems().stream()).toList());
   }
 
   private static PlainPolicy policy(EditablePolicy policy) {
