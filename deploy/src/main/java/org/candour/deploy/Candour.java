@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.settings.LauncherSettings;
@@ -103,6 +104,14 @@ public final class Candour {
         listenAddress -> listenAddress.metricsProperties().forEach(System::setProperty));
     LogSettings logging = LogSettings.fromSettings(settings);
     Optional<String> address = settings.publicAddress();
+    AtomicBoolean started = new AtomicBoolean();
+    // registered first, so that it runs last
+    shutdown.register(
+        () -> {
+          if (started.get()) {
+            System.out.println("Candour has stopped.");
+          }
+        });
     StartupPlaceholderServer starting =
         shutdown.register(StartupPlaceholderServer.start(listening));
     Bootstrap bootstrap = shutdown.register(Bootstrap.prepare(settings, installation));
@@ -118,6 +127,7 @@ public final class Candour {
     StartupProbe probe = new StartupProbe(listening);
     probe.requireUp();
     shutdown.register(drain);
+    started.set(true);
     Logger.getLogger(Candour.class.getName())
         .info(BuildInfo.ofThisBuild().describe() + " has started");
     issuerKeys.flatMap(JwksCachingProxy::check).ifPresent(System.err::println);

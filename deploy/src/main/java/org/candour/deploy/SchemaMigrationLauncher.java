@@ -61,10 +61,7 @@ final class SchemaMigrationLauncher {
             return tools.connectionUrl(runtime.url(), runtime);
           });
     } catch (ApplicationToolException e) {
-      throw new StartupException(
-          e.reason()
-              + " Run “java -jar candour.jar migrate” as the owner, or set candour.db.owner.user and candour.db.owner.password.",
-          e);
+      throw new StartupException(e.reason(), e);
     } catch (IOException e) {
       throw new StartupException(
           "The schema cannot be checked: " + ApplicationToolException.firstMessageLine(e), e);

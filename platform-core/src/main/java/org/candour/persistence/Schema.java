@@ -94,16 +94,28 @@ public final class Schema {
                   List.of())
               .isEmpty();
       if (!hasHistory || flyway(address, user, password, LATEST).info().pending().length > 0) {
-        throw new IllegalStateException("The database schema is older than this release.");
+        throw new IllegalStateException(
+            "The database schema is older than this release. Run “java -jar candour.jar migrate” as the owner, or set candour.db.owner.user and candour.db.owner.password.");
       }
       if (new SqlRestoreRepository(sql).hasInterruptedRestore()) {
         throw new IllegalStateException(
             "A restore into this database was interrupted. Run the restore command again.");
       }
     } catch (SQLException e) {
-      throw new IllegalStateException(
-          "Cannot read the database as " + user + ": " + e.getMessage(), e);
+      throw unreadable(user, "candour.db.user and candour.db.password", e);
     }
+  }
+
+  /** MySQL answers an unknown user with an error about a plugin, so always name the settings. */
+  private static IllegalStateException unreadable(String user, String settings, SQLException e) {
+    return new IllegalStateException(
+        "Cannot read the database as "
+            + user
+            + ". Check candour.db.url, "
+            + settings
+            + ". The database driver reports: "
+            + e.getMessage(),
+        e);
   }
 
   /** Migrates an empty or older database to the given schema version. */
@@ -136,7 +148,7 @@ public final class Schema {
                   .isEmpty();
       return noMigrationNeeded ? "" : String.valueOf(current.getVersion());
     } catch (SQLException e) {
-      throw new IllegalStateException("The database cannot be read: " + e.getMessage(), e);
+      throw unreadable(user, "candour.db.owner.user and candour.db.owner.password", e);
     }
   }
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -38,16 +37,19 @@ public final class DataDirectory implements AutoCloseable {
       refuseTemporary(real);
       Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rwx------"));
       return lock(real);
-    } catch (AccessDeniedException e) {
-      throw new StartupException(
-          "The data directory "
-              + folder
-              + " cannot be used: permission denied. Set candour.home to a directory that this user owns.",
-          e);
     } catch (IOException e) {
-      throw new StartupException(
-          "The data directory " + folder + " cannot be used: " + e.getMessage(), e);
+      throw unusable(folder, e);
     }
+  }
+
+  private static StartupException unusable(Path folder, IOException e) {
+    return new StartupException(
+        "The data directory "
+            + folder
+            + " cannot be used: "
+            + FileErrors.reason(e)
+            + ". Set candour.home to a writable directory that this user owns.",
+        e);
   }
 
   /** Returns whether a running service holds the directory's lock. */
@@ -59,8 +61,7 @@ public final class DataDirectory implements AutoCloseable {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       return tryLock(channel).isEmpty();
     } catch (IOException e) {
-      throw new StartupException(
-          "The data directory " + folder + " cannot be used: " + e.getMessage(), e);
+      throw unusable(folder, e);
     }
   }
 
@@ -75,7 +76,8 @@ public final class DataDirectory implements AutoCloseable {
       return Files.createDirectories(folder.resolve(name));
     } catch (IOException e) {
       throw new StartupException(
-          "The directory " + folder.resolve(name) + " cannot be created: " + e.getMessage(), e);
+          "The directory " + folder.resolve(name) + " cannot be created: " + FileErrors.reason(e),
+          e);
     }
   }
 

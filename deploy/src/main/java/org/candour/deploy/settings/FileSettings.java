@@ -106,7 +106,7 @@ public record FileSettings(Path key, Map<String, String> others) {
       new KeyFileValidator(file).requireSecret(BYTES);
     } catch (IOException e) {
       throw new StartupException(
-          "The file encryption key " + file + " cannot be read: " + e.getMessage(), e);
+          "The file encryption key " + file + " cannot be read: " + FileErrors.reason(e), e);
     }
     return file.toAbsolutePath().normalize();
   }

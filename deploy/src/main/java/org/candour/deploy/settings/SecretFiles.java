@@ -52,7 +52,8 @@ final class SecretFiles {
       }
       return Files.readString(file).strip();
     } catch (IOException e) {
-      throw new StartupException(setting + " names " + file + ", which cannot be read: " + e, e);
+      throw new StartupException(
+          setting + " names " + file + ", which cannot be read: " + FileErrors.reason(e), e);
     }
   }
 }

@@ -95,7 +95,7 @@ public record TreeHeadSettings(Path key, Path folder, int seconds) {
       new KeyFileValidator(file).requireSigningKey();
     } catch (IOException e) {
       throw new StartupException(
-          "candour.heads.key names " + file + ", which cannot be read: " + e.getMessage(), e);
+          "candour.heads.key names " + file + ", which cannot be read: " + FileErrors.reason(e), e);
     }
     return file.toAbsolutePath().normalize();
   }

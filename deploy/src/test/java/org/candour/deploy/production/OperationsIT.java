@@ -72,6 +72,12 @@ class OperationsIT {
           .hasMessageContaining("candour.jar migrate");
       Result migrated = run(database.settings(), "migrate");
       assertThat(migrated.exitCode()).as(migrated.output()).isZero();
+      Map<String, String> mistyped = new HashMap<>(settings);
+      mistyped.remove("CANDOUR_DB_PASSWORD_FILE");
+      mistyped.put("CANDOUR_DB_PASSWORD", "not the password");
+      assertThatThrownBy(() -> RunningService.start(home, port, mistyped))
+          .hasMessageContaining("candour.db.password")
+          .hasMessageNotContaining("candour.jar migrate");
 
       try (RunningService node = RunningService.start(home, port, settings);
           Socket slow = new Socket(InetAddress.getLoopbackAddress(), port)) {

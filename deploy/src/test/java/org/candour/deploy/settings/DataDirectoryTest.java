@@ -31,6 +31,13 @@ class DataDirectoryTest {
   }
 
   @Test
+  void a_plain_file_is_refused_with_the_reason_and_the_setting() throws IOException {
+    Path file = Files.writeString(Files.createDirectories(HOMES).resolve("plain-file"), "");
+    String refusal = refusal(file);
+    assertTrue(refusal.contains("is a file, not a directory. Set candour.home"), refusal);
+  }
+
+  @Test
   void two_services_cannot_lock_it_at_once() throws StartupException {
     Path folder = HOMES.resolve("held");
     try (DataDirectory held = DataDirectory.acquire(folder)) {
