@@ -166,7 +166,11 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
                 clauses.addStatement(
                     paper.rule(),
                     paper.name(),
-                    "It is marked as a draft until " + step(paper, id) + " is completed."));
+                    "In “"
+                        + displayNames.review(paper.review())
+                        + "”, it is marked as a draft until "
+                        + step(paper, id)
+                        + " is completed."));
     if (paper.seenBy().isEmpty()) {
       clauses
           .forKey("seen by")
