@@ -401,6 +401,7 @@ class KeycloakIT {
       page.navigate(HOME + "/refer");
       page.locator(".app-rows a").first().click();
       page.locator("form.app-form textarea").first().fill(TEXT);
+      page.locator("input[name=fact-subject][value=child]").check();
       page.locator("#agency")
           .selectOption(new com.microsoft.playwright.options.SelectOption().setIndex(2));
       return page.url();

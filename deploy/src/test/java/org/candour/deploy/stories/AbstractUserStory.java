@@ -52,6 +52,11 @@ abstract class AbstractUserStory extends BrowserTest {
     return new StoryUser(page, partnership, scripts, jobs);
   }
 
+  /** Sends the emails left by the demo and by earlier stories. */
+  void sendWaitingMail() throws InterruptedException {
+    ServiceWithMail.get(scripts).sendWaitingMail();
+  }
+
   /** Returns the newest email to this person that contains all these words. */
   ReceivedEmail mailTo(String person, String... words) throws Exception {
     return ServiceWithMail.get(scripts).to(person, words);

@@ -24,6 +24,7 @@ class AgencyContactIT extends AbstractUserStory {
   @Override
   void story() throws Exception {
     BrowserUser grace = signsIn("Grace Adeyemi").untracked();
+    sendWaitingMail();
     String aCase = StorySetup.rapidReview(grace, "Child Juniper");
     StoryUser tom = openBrowser(ServiceWithMail.PARTNERSHIP);
     followsTheMail(tom, aCase);

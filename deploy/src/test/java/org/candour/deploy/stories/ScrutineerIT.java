@@ -36,10 +36,10 @@ class ScrutineerIT extends AbstractUserStory {
   }
 
   private void comparesPartnerships(StoryUser imran) {
-    imran.reads("Coming up", "MK Together", "Kent", "Wrenfield", "Carrowby");
+    imran.reads("Your 4 partnerships", "MK Together", "Kent", "Wrenfield", "Carrowby");
     imran.readsNothingOf("Dudley");
     job("Compare partnerships");
-    imran.follows("Compare");
+    imran.goesTo("Compare");
     imran.follows("Compare stages and concerns");
     imran.reads("Number of reviews with each concern");
     job("");

@@ -107,7 +107,13 @@ final class ServiceWithMail implements AutoCloseable {
     Optional<ReceivedEmail> found = find(person, words);
     while (found.isEmpty()) {
       if (System.currentTimeMillis() > end) {
-        throw new AssertionError("no mail to " + person + " with " + List.of(words));
+        throw new AssertionError(
+            "no mail to "
+                + person
+                + " with "
+                + List.of(words)
+                + "; the newest is "
+                + find(person).map(ReceivedEmail::text));
       }
       mails.waitForIncomingEmail(1000, mails.getReceivedMessages().length + 1);
       found = find(person, words);
@@ -140,6 +146,24 @@ final class ServiceWithMail implements AutoCloseable {
                     + " next_at = next_at - interval 15 minute where state = 'waiting'");
     if (!result.isEmpty()) {
       throw new IllegalStateException(result);
+    }
+  }
+
+  /** Waits until every waiting email is sent, so that the next is not part of a digest. */
+  void sendWaitingMail() throws InterruptedException {
+    flushOutbox();
+    DatabaseClient database = new DatabaseClient(service.home());
+    long end = System.currentTimeMillis() + PATIENCE;
+    while (!database
+        .query(
+            "select 1 from candour.outbox where state = 'waiting' and next_at < utc_timestamp() and partnership = '"
+                + PARTNERSHIP
+                + "' limit 1")
+        .isEmpty()) {
+      if (System.currentTimeMillis() > end) {
+        throw new AssertionError("emails are still waiting");
+      }
+      Thread.sleep(500);
     }
   }
 
