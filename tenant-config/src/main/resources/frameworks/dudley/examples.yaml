@@ -113,6 +113,13 @@ examples:
       - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review, answers: { lead-agrees: no } }, then: { refused: [DU-F-01] } }
       - { when: { at: 2026-03-02, by: housing, refer: child-rapid-review } }
 
+  child-front-sheet:
+    name: A child's referral can say how children are being kept safe and which proceedings are under way
+    rules: [DU-F-02]
+    review: child-rapid-review
+    when: { at: 2026-03-02, by: housing, refer: child-rapid-review, answers: { present-safety: The children are with their aunt., parallel-proceedings: A police investigation. } }
+    then: { marked: { note: none } }
+
   who-refers-a-child:
     name: Only organisations in the partnership can make a referral
     rules: [DU-F-02]
@@ -145,6 +152,13 @@ examples:
       - { when: { by: west-midlands-police, do: national-notification }, then: { refused: [DU-E-02] } }
       - { when: { by: dudley-council, do: national-notification }, then: { steps: { national-notification: met } } }
 
+  panel-reference:
+    name: The national Panel's reference can be recorded with the notification
+    rules: [DU-E-02, DU-K-01]
+    from: child-referred
+    when: { by: dudley-council, do: national-notification, answers: { panel-reference: SIN-1234 } }
+    then: { steps: { national-notification: met } }
+
 # A child's case: scoping
 
   scoping-sent:
@@ -167,6 +181,12 @@ examples:
       - { when: { at: 2026-03-05, do: scoping-sent }, then: { marked: { late: [DU-H-02] } } }
       - { when: { at: 2026-03-04, do: scoping-sent, answers: { letter-outline: no } }, then: { marked: { note: [DU-L-09] } } }
       - { when: { at: 2026-03-04, do: scoping-sent, without: letter-outline }, then: { marked: { note: [DU-L-09] } } }
+
+  scoping-goes-to-all:
+    name: The scoping letter goes to every agency involved
+    rules: [DU-L-04]
+    from: child-referred
+    then: { tells: { scoping-sent: [every agency involved] } }
 
   before-scoping:
     name: Starting later tasks before scoping needs a reason, and no decision can be made before scoping
@@ -195,6 +215,16 @@ examples:
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-secured }, then: { marked: { note: [DU-L-03] } } }
       - { when: { at: 2026-03-11, by: housing, do: scoping-returned, answer: return, without: records-keeper }, then: { marked: { note: [DU-L-03] } } }
 
+  key-events:
+    name: A return can list key events, each with its date
+    rules: [DU-L-01, DU-L-02]
+    from: scoping-sent
+    given: [{ involve: [housing] }]
+    rows:
+      - { when: { by: housing, do: scoping-returned, answer: return, answers: { key-events: [{ day: 2026-01-12, event: A home visit., meaning: A repair was ordered., comment: The flat was cold., subject-seen: yes, key-event: yes }] } }, then: { steps: { scoping-returned: met } } }
+      - { when: { by: housing, do: scoping-returned, answer: return, answers: { key-events: [{ day: 2026-01-12, comment: The flat was cold. }] } }, then: { refused: [input] } }
+      - { when: { by: housing, do: scoping-returned, answer: return }, then: { drawn: { rapid-review-papers: [referral west-midlands-police, scoping-returned housing] } } }
+
   pack:
     name: A pack is flagged if any of its three types of document is missing
     rules: [DU-M-01, DU-F-11]
@@ -204,6 +234,15 @@ examples:
       - { when: { do: pack-shared, answers: { referral-form: no } }, then: { marked: { note: [DU-M-01] } } }
       - { when: { do: pack-shared, answers: { notification: no } }, then: { marked: { note: [DU-M-01] } } }
       - { when: { do: pack-shared, answers: { returns: no } }, then: { marked: { note: [DU-M-01] } } }
+
+  pack-unconfirmed:
+    name: A pack is flagged if nobody confirms that each document is in it
+    rules: [DU-M-01]
+    from: scoping-sent
+    rows:
+      - { when: { do: pack-shared, without: referral-form }, then: { marked: { note: [DU-M-01] } } }
+      - { when: { do: pack-shared, without: notification }, then: { marked: { note: [DU-M-01] } } }
+      - { when: { do: pack-shared, without: returns }, then: { marked: { note: [DU-M-01] } } }
 
 # A child's case: the Rapid Review
 
@@ -268,6 +307,13 @@ examples:
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { immediate-danger: yes } } }
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: template-agreed }, then: { refused: [DU-G-04] } }
       - { when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { template-agreed: no } }, then: { refused: [DU-G-04] } }
+
+  for-the-national-panel:
+    name: The meeting can record its view on a national review, the learning so far and any agency that did not take part
+    rules: [DU-G-03, DU-G-04]
+    from: meeting-day
+    when: { decide: rapid-review, option: cspr, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], answers: { national-review: The issues are local., learning-spread: A briefing for schools., agencies-missing: All took part. } }
+    then: { steps: { rapid-review: met } }
 
   alternative-considered:
     name: If there is no practice review, the meeting must record whether an alternative is suitable
@@ -361,6 +407,36 @@ examples:
     when: { endorse: national-panel, outcome: endorses }
     then: { steps: { reviewer-commissioned: not asked } }
 
+  alternative-gathers-information:
+    name: Further information is gathered for an alternative review, but it has no terms of reference for a practice review
+    rules: [DU-G-05]
+    from: alternative-commissions-nobody
+    then: { steps: { fuller-information: open, fuller-returned: waits, practice-terms: not asked } }
+
+  nothing-begins-before-the-panel:
+    name: No part of a practice review begins before the national Panel responds
+    rules: [DU-G-01, DU-G-06]
+    from: template-sent
+    rows:
+      - { then: { steps: { practice-terms: waits, fuller-information: waits, fuller-returned: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits, practice-draft: waits, practice-sign-off: waits, family-shown-report: waits, family-told-date: waits, reported: waits, action-plan: waits, progress-reported: waits } } }
+      - { when: { do: practice-terms, why: There is no time to wait. }, then: { refused: [DU-G-06] } }
+      - { when: { endorse: national-panel, outcome: endorses }, then: { steps: { practice-terms: open, family-told: waits } } }
+
+  accepted-as-complete:
+    name: No terms of reference are needed if the national Panel accepts the rapid review as complete
+    rules: [DU-I-03]
+    from: template-sent
+    when: { endorse: national-panel, outcome: accepts-as-complete }
+    then: { steps: { family-promises: not asked, practice-terms: not asked } }
+
+  owed-after-acceptance:
+    name: Promises to the family and checks on actions are still owed after the national Panel accepts the rapid review as complete
+    rules: [DU-S-02, DU-O-11]
+    from: template-sent
+    given: [{ add: [promise, unchanged result, completed action] }]
+    when: { endorse: national-panel, outcome: accepts-as-complete }
+    then: { steps: { family-promises: open, impact-checked: open, recommendation-reconsidered: open } }
+
   method:
     name: The partners agree the method with the reviewer once one is commissioned
     rules: [DU-G-06]
@@ -384,6 +460,15 @@ examples:
       - { when: { by: housing, do: fuller-returned, answer: review }, then: { steps: { fuller-returned: met } } }
       - { when: { by: housing, do: fuller-returned, answer: review, without: management-review }, then: { refused: [DU-G-05] } }
 
+  further-information:
+    name: An agency sends its management review or says that it has nothing to add
+    rules: [DU-G-05]
+    from: template-sent
+    given: [{ endorse: national-panel, outcome: endorses }, { involve: [housing] }, { do: fuller-information }]
+    rows:
+      - { when: { by: housing, do: fuller-returned, answer: nothing-further, without: management-review }, then: { steps: { fuller-returned: met } } }
+      - { when: { do: practice-terms }, then: { steps: { practice-terms: met } } }
+
   practitioners-contribute:
     name: Each practitioner is invited, and their contribution is recorded
     rules: [DU-S-01]
@@ -392,6 +477,17 @@ examples:
     rows:
       - { then: { steps: { practitioners-invited: open } } }
       - { when: { contact: practitioners-invited, with: second }, then: { steps: { practitioners-invited: met, practitioners-contributed: open } } }
+
+  family-contributes:
+    name: Once a reviewer is commissioned, the family is told, invited to contribute and heard
+    rules: [DU-S-02]
+    from: reviewer-at-work
+    given: [{ add: family member }]
+    rows:
+      - { then: { steps: { family-told: open, family-invited: open, family-contributed: open, family-shown-report: waits, family-told-date: waits } } }
+      - { when: { do: family-told }, then: { steps: { family-told: met } } }
+      - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
+      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
 
   papers-tabled:
     name: The pack is owed before the meeting, but papers can be tabled instead
@@ -493,6 +589,12 @@ examples:
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { working-concern: no } }, then: { marked: { note: [DU-E-05] } } }
       - { when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, without: working-concern }, then: { marked: { note: [DU-E-05] } } }
 
+  adult-front-sheet:
+    name: An adult's referral can say how anyone at risk is being kept safe and which proceedings are under way
+    rules: [DU-F-03]
+    review: safeguarding-adult-review
+    when: { at: 2026-03-02, by: housing, refer: safeguarding-adult-review, answers: { present-safety: The other residents have moved., parallel-proceedings: An inquest. } }
+
 # An adult's case: intake and scoping
 
   single-agency-notice:
@@ -501,6 +603,13 @@ examples:
     review: single-agency-review
     when: { at: 2026-03-02, by: hospitals, refer: single-agency-review }
     then: { steps: { panel-told: open }, tells: { panel-told: [SAR Panel] } }
+
+  single-agency-subject:
+    name: Notice of a single-agency review should say what the agency is reviewing
+    rules: [DU-F-05]
+    review: single-agency-review
+    when: { at: 2026-03-02, by: hospitals, refer: single-agency-review, without: own-review }
+    then: { marked: { note: [DU-F-05] } }
 
   incomplete:
     name: An incomplete referral is returned to the referrer, stating what is missing
@@ -545,6 +654,14 @@ examples:
       - { when: { decide: scoping-sign-off, option: agreed }, then: { steps: { scoping-sent: open } } }
       - { when: { decide: scoping-sign-off, option: not-agreed }, then: { steps: { scoping-sent: not asked, sar-recommendation: not asked, sar-decision: not asked } } }
 
+  no-scoping-before-screening:
+    name: Scoping cannot be signed off or requested before screening is finished, even with a reason
+    rules: [DU-F-07]
+    from: screened
+    rows:
+      - { when: { decide: scoping-sign-off, option: agreed, why: There is no time to wait. }, then: { refused: [DU-F-07] } }
+      - { when: { do: scoping-sent, why: There is no time to wait. }, then: { refused: [DU-F-07] } }
+
   who-screens:
     name: No one can screen a referral in place of the Business Manager
     rules: [DU-F-07, DU-A-09]
@@ -559,6 +676,12 @@ examples:
     given: [{ at: 2026-03-09, reach: scoping-sent }]
     when: { do: scoping-sent }
     then: { due: { DU-H-09: 2026-04-08 }, steps: { scoping-returned: open, sar-recommendation: open } }
+
+  adult-scoping-goes-to-all:
+    name: The request for scoping goes to every agency involved
+    rules: [DU-F-07, DU-L-06]
+    from: scoping-out
+    then: { tells: { scoping-sent: [every agency involved] } }
 
   scoping-in:
     name: Each agency sends a scoping return or a nil return, or confirms that it was not involved
@@ -654,6 +777,25 @@ examples:
       - { facts: { adult-died: no, adult-abuse-serious: no }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: none } } }
       - { facts: { working-concern: no, adult-abuse-serious: yes }, when: { decide: sar-decision, option: other-steps }, then: { marked: { note: none } } }
 
+  no-review-no-tasks:
+    name: The family is invited, and a delay is explained, only if there is to be a review
+    rules: [DU-S-02, DU-K-06, DU-H-07]
+    from: recommended
+    given: [{ add: family member }, { facts: { sar-delayed: yes, nominee-tells-family: yes } }]
+    rows:
+      - { when: { decide: sar-decision, option: sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-explained: open, delay-notice: waits, delay-update: waits } } }
+      - { when: { decide: sar-decision, option: discretionary-sar }, then: { steps: { family-told-by-nominee: open, family-invited: open, family-contributed: open, delay-explained: open, delay-notice: waits, delay-update: waits } } }
+      - { when: { decide: sar-decision, option: other-steps }, then: { steps: { family-told-by-nominee: not asked, family-invited: not asked, family-contributed: not asked, delay-explained: not asked, delay-notice: not asked, delay-update: not asked } } }
+      - { when: { decide: sar-decision, option: no-review }, then: { steps: { family-told-by-nominee: not asked, family-invited: not asked, family-contributed: not asked, delay-explained: not asked, delay-notice: not asked, delay-update: not asked } } }
+
+  discretionary-review-delayed:
+    name: Written notice is also given if a discretionary review is delayed
+    rules: [DU-H-07, DU-K-07]
+    from: recommended
+    given: [{ decide: sar-decision, option: discretionary-sar }, { facts: { sar-delayed: yes } }]
+    when: { do: delay-explained }
+    then: { steps: { delay-notice: open, delay-update: open } }
+
 # An adult's case: the review
 
   commissioned:
@@ -701,6 +843,19 @@ examples:
       - { then: { steps: { family-told: not asked, family-told-by-nominee: open } } }
       - { when: { by: nominated-professional, do: family-told-by-nominee }, then: { steps: { family-told-by-nominee: met } } }
       - { when: { by: housing, do: family-told-by-nominee }, then: { refused: [DU-K-06] } }
+
+  no-nominee:
+    name: The nominated professional has nothing to do unless the Independent Chair asks
+    rules: [DU-K-06, DU-H-11]
+    from: commissioned
+    then: { steps: { family-told: open, family-told-by-nominee: not asked }, tells: { family-told-by-nominee: [the family] } }
+
+  nominee-for-a-discretionary-review:
+    name: The nominated professional can also notify the family of a discretionary review
+    rules: [DU-K-06]
+    from: recommended
+    when: { decide: sar-decision, option: discretionary-sar, answers: { nominee-tells-family: yes } }
+    then: { steps: { family-told: not asked, family-told-by-nominee: open } }
 
   nothing-told-before-the-decision:
     name: Informing the referrer or family before the decision needs a reason, and terms of reference cannot be drafted yet
@@ -812,6 +967,23 @@ examples:
     when: { at: 2026-11-02, do: delay-update }
     then: { steps: { delay-update: open }, due: { DU-S-03: 2026-12-05 } }
 
+  delay-update-recorded:
+    name: An update on a delay goes to the adult or their advocate and others, and records what they were told
+    rules: [DU-S-03]
+    from: commissioned
+    given: [{ at: 2026-10-05, facts: { sar-delayed: yes } }, { do: delay-explained }]
+    rows:
+      - { when: { do: delay-update, without: progress-told }, then: { marked: { note: [DU-S-03] } } }
+      - { when: { do: delay-update }, then: { marked: { note: none }, tells: { delay-update: [the adult or their advocate, others who are concerned] } } }
+      - { when: { facts: { sar-delayed: no } }, then: { steps: { delay-update: not asked } } }
+
+  on-time-no-delay:
+    name: No reasons or updates are needed while the review is on time
+    rules: [DU-H-07, DU-S-03]
+    from: commissioned
+    when: { facts: { sar-delayed: no } }
+    then: { steps: { delay-explained: not asked, delay-notice: not asked, delay-update: not asked } }
+
   no-delay-without-a-review:
     name: No notice of delay is needed if there is no review
     from: recommended
@@ -846,6 +1018,17 @@ examples:
       - { name: Every section is completed on the form, when: { by: housing, do: imrs-returned, without: management-review } }
       - { when: { by: housing, do: imrs-returned, answers: { format-kept: no } }, then: { refused: [DU-L-08] } }
       - { when: { by: housing, do: imrs-returned, without: format-kept }, then: { refused: [DU-L-08] } }
+
+  imr-chronology-entered:
+    name: A chronology on the form gives the date, time, source and outcome of each event, and whether the adult was seen
+    rules: [DU-L-08]
+    from: imrs-asked
+    rows:
+      - { when: { by: housing, do: imrs-returned, answers: { imr-chronology: [{ day: 2026-05-12, time: "10:30", source: Tenancy file, event: A home visit., meaning: A repair was ordered., subject-seen: yes, key-event: no }] } } }
+      - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes }, without: [terms-answered, imr-chronology, records-reviewed, people-interviewed] } }
+      - { when: { by: housing, do: imrs-returned, answers: { format-kept: yes }, without: [management-review, terms-answered, imr-chronology, records-reviewed, people-interviewed] }, then: { refused: [DU-L-08] } }
+      - { when: { by: housing, do: imrs-returned, answers: { terms-answered: Each question is answered., imr-chronology: [{ day: 2026-05-12, event: A home visit. }], records-reviewed: Two visits., people-interviewed: The housing officer. }, without: format-kept } }
+      - { when: { extend: imrs-returned, limit: DU-L-07, until: 2026-12-01 }, then: { due: { DU-L-07: 2026-12-01 } } }
 
   no-imr-before-it-is-asked-for:
     name: An agency cannot return its management review before it is requested
@@ -892,6 +1075,15 @@ examples:
       - { when: { do: draft-report, by: business-manager }, then: { refused: [DU-G-09] } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { refused: [DU-I-07] } }
 
+  draft-has-both-parts:
+    name: The overview report is attached, and the reviewer confirms that both parts were sent
+    rules: [DU-M-09]
+    from: draft-written
+    rows:
+      - { when: { do: draft-report, without: review-report }, then: { refused: [DU-M-09] } }
+      - { when: { do: draft-report, without: overview-report }, then: { marked: { note: [DU-M-09] } } }
+      - { when: { do: draft-report, answers: { draft-summary: no } }, then: { marked: { note: [DU-M-09] } } }
+
   with-the-panel:
     name: The panel has the draft
     from: draft-written
@@ -919,6 +1111,18 @@ examples:
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { plain-english: no } }, then: { marked: { note: [DU-M-08] } } }
       - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], answers: { practical-findings: no } }, then: { marked: { note: [DU-M-08] } } }
 
+  panel-sends-back:
+    name: The panel says what must change when it sends the draft back, and only then
+    rules: [DU-I-07, DU-M-08]
+    from: with-the-panel
+    rows:
+      - { when: { decide: final-draft, option: sent-back, present: [sar-panel/members], without: changes-needed }, then: { refused: [DU-I-07] } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: changes-needed }, then: { steps: { final-draft: met } } }
+      - { when: { decide: final-draft, option: sent-back, present: [sar-panel/members], without: [sound-analysis, plain-english, practical-findings] }, then: { marked: { note: none }, steps: { committee-considers: waits } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: sound-analysis }, then: { marked: { note: [DU-M-08] } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: plain-english }, then: { marked: { note: [DU-M-08] } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members], without: practical-findings }, then: { marked: { note: [DU-M-08] } } }
+
   committee:
     name: The committee supports the final draft or sends it back to the panel
     rules: [DU-I-07]
@@ -930,6 +1134,14 @@ examples:
       - { when: { at: 2027-02-15, endorse: committee-considers, outcome: sends-back }, then: { steps: { final-draft: returned, actions-agreed: waits } } }
       - { when: { at: 2027-02-15, endorse: committee-considers, outcome: supports, by: partnership-chair }, then: { refused: [DU-I-07] } }
       - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { refused: [DU-G-09] } }
+
+  who-reads-the-adult-draft:
+    name: The draft is read first by the panel, and by the committee once the panel has recommended it
+    rules: [DU-G-09]
+    from: with-the-panel
+    rows:
+      - { then: { drafts: [adult-review-drafts], drawn: { adult-review-drafts: [draft-report] }, sees: { adult-review-drafts: [sar-panel/members, business-manager, sar-reviewer, partnership-chair, not sar-committee/members, not adults-board/members, not dspp-executive/members, not housing] } } }
+      - { when: { decide: final-draft, option: recommended, present: [sar-panel/members] }, then: { sees: { adult-review-drafts: [sar-committee/members, not adults-board/members, not dspp-executive/members] } } }
 
   with-the-board:
     name: The Board has the final draft
@@ -949,6 +1161,14 @@ examples:
       - { when: { by: sar-panel/members, do: actions-monitored }, then: { refused: [DU-N-01] } }
       - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }, then: { refused: [DU-G-02] } }
 
+  board-and-executive-read-the-draft:
+    name: The Board reads the draft after the committee, and the Executive once the actions are agreed
+    rules: [DU-G-09]
+    from: with-the-board
+    rows:
+      - { then: { sees: { adult-review-drafts: [adults-board/members, not dspp-executive/members] } } }
+      - { when: { decide: actions-agreed, option: agreed, present: [adults-board/members] }, then: { sees: { adult-review-drafts: [dspp-executive/members] }, due: { DU-N-01: 2027-05-15 } } }
+
   sign-off:
     name: The Board signs off within six months and decides then whether to publish the full report or a summary
     rules: [DU-H-18, DU-I-08, DU-H-06]
@@ -960,6 +1180,16 @@ examples:
       - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members], without: publication-form }, then: { refused: [DU-H-18] } }
       - { when: { decide: sab-sign-off, option: signed-off, by: partnership-chair }, then: { refused: [DU-G-02] } }
 
+  board-sends-back:
+    name: The Board can send the report back, saying what must change, without deciding on publication
+    rules: [DU-G-02, DU-H-18]
+    from: with-the-board
+    given: [{ decide: actions-agreed, option: agreed, present: [adults-board/members] }]
+    rows:
+      - { when: { decide: sab-sign-off, option: sent-back, present: [adults-board/members], without: publication-form }, then: { steps: { draft-report: open, sab-sign-off: waits, publication-agreed: waits } } }
+      - { when: { decide: sab-sign-off, option: sent-back, present: [adults-board/members], without: changes-needed }, then: { refused: [DU-G-02] } }
+      - { when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members], without: changes-needed }, then: { steps: { sab-sign-off: met } } }
+
   signed-off:
     name: The Board signed the report off on Wednesday 3 March 2027
     rules: [DU-H-19]
@@ -967,6 +1197,22 @@ examples:
     given: [{ at: 2027-03-03, decide: actions-agreed, option: agreed, present: [adults-board/members] }]
     when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }
     then: { due: { DU-H-19: 2027-03-17 } }
+
+  board-sees-new-review-report:
+    name: The Board can sign off a new version of the overview report
+    rules: [DU-G-02]
+    from: signed-off
+    given: [{ attach: review-report }]
+    when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }
+    then: { steps: { sab-sign-off: met } }
+
+  board-sees-new-review-summary:
+    name: The Board can sign off a new version of the summary
+    rules: [DU-G-02]
+    from: signed-off
+    given: [{ attach: review-summary }]
+    when: { decide: sab-sign-off, option: signed-off, present: [adults-board/members] }
+    then: { steps: { sab-sign-off: met } }
 
   not-before-the-sign-off:
     name: Sharing the report, agreeing publication, publishing and the learning event all come after sign-off
@@ -999,6 +1245,15 @@ examples:
       - { when: { decide: publication-agreed, option: agreed, by: adults-board/members }, then: { refused: [DU-I-09] } }
       - { when: { do: publication }, then: { refused: [DU-I-09] } }
 
+  no-date-without-publication:
+    name: The family is told the publication date only if the report is to be published
+    rules: [DU-S-02, DU-I-09]
+    from: signed-off
+    given: [{ add: family member }]
+    rows:
+      - { then: { steps: { family-told-date: waits } } }
+      - { when: { decide: publication-agreed, option: not-agreed, present: [dspp-executive/members] }, then: { steps: { family-told-date: not asked } } }
+
   family-has-seen-it:
     name: Sharing the report with the family is not enough to publish it
     rules: [DU-I-09]
@@ -1027,6 +1282,15 @@ examples:
       - { when: { at: 2027-05-31, do: learning-event }, then: { marked: { note: none } } }
       - { when: { at: 2027-06-01, do: learning-event }, then: { marked: { note: [DU-H-21] } } }
       - { when: { do: reported }, then: { tells: { reported: [Learning and Improvement Sub Group] } } }
+
+  adult-report-no-longer-a-draft:
+    name: The overview report is a draft until it is published
+    rules: [DU-G-09, DU-P-02]
+    from: signed-off
+    given: [{ do: shared-with-family }, { decide: publication-agreed, option: agreed, present: [dspp-executive/members] }]
+    rows:
+      - { then: { drafts: [adult-review-drafts] } }
+      - { when: { do: publication }, then: { drafts: none, steps: { publication: met } } }
 
 # Audits
 
@@ -1067,12 +1331,26 @@ examples:
       - { name: Refused even if a reason is given, when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members], why: There is no time to wait. }, then: { refused: [DU-I-11] } }
       - { when: { do: on-website }, then: { refused: [DU-G-11] } }
 
+  audit-order-is-fixed:
+    name: The learning event and the website cannot come early, even with a reason
+    rules: [DU-G-11]
+    from: audit-opened
+    rows:
+      - { when: { do: learning-event, why: There is no time to wait. }, then: { refused: [DU-G-11] } }
+      - { when: { do: on-website, why: There is no time to wait. }, then: { refused: [DU-G-11] } }
+
   tool-sent:
     name: The audit tool has been sent to the agencies
     from: audit-opened
     given: [{ involve: [housing] }]
     when: { do: tool-sent }
     then: { steps: { returns: open } }
+
+  tool-goes-to-all:
+    name: The audit tool goes to every agency involved
+    rules: [DU-T-03]
+    from: audit-opened
+    then: { tells: { tool-sent: [every agency involved] } }
 
   audit-returns:
     name: An agency returns the form with evidence of impact and any urgent concerns, or sends a nil return
@@ -1153,6 +1431,43 @@ examples:
       - { when: { decide: ratified-for-an-adult, option: ratified, present: [adults-board/members] }, then: { steps: { executive-told: open } } }
       - { when: { do: executive-told }, then: { refused: [DU-I-10] } }
 
+  child-findings-sent-back:
+    name: The Children's Partnership Group ratifies the findings of a child's audit, or sends them back and says what must change
+    rules: [DU-A-06, DU-I-10]
+    from: reported-on-a-child
+    rows:
+      - { then: { steps: { executive-told: waits } } }
+      - { when: { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members], without: changes-needed }, then: { steps: { executive-told: open, on-website: waits } } }
+      - { when: { decide: ratified-for-a-child, option: sent-back, present: [childrens-group/members] }, then: { steps: { audit-report: open, ratified-for-a-child: waits, executive-told: waits } } }
+      - { when: { decide: ratified-for-a-child, option: sent-back, present: [childrens-group/members], without: changes-needed }, then: { refused: [DU-A-06] } }
+
+  adult-findings-sent-back:
+    name: The Board ratifies the findings of an adult's audit, or sends them back and says what must change
+    rules: [DU-A-06, DU-I-10]
+    from: reported-on-an-adult
+    rows:
+      - { then: { steps: { executive-told: waits } } }
+      - { when: { decide: ratified-for-an-adult, option: ratified, present: [adults-board/members], without: changes-needed }, then: { steps: { executive-told: open, on-website: waits } } }
+      - { when: { decide: ratified-for-an-adult, option: sent-back, present: [adults-board/members] }, then: { steps: { audit-report: open, ratified-for-an-adult: waits, executive-told: waits } } }
+      - { when: { decide: ratified-for-an-adult, option: sent-back, present: [adults-board/members], without: changes-needed }, then: { refused: [DU-A-06] } }
+
+  case-file-readers-in-turn:
+    name: Agencies and the ratifying groups read the report of a case file audit only once it is sent
+    rules: [DU-N-04]
+    from: tool-sent
+    given: [{ do: learning-event }]
+    rows:
+      - { then: { sees: { case-file-audit-report: [business-manager, quality-assurance-chair, quality-assurance-group/members, not housing, not childrens-group/members, not adults-board/members, not dspp-executive/members] } } }
+      - { when: { do: audit-report }, then: { tells: { audit-report: [Quality Assurance and Performance Sub Group, each involved agency] }, drawn: { case-file-audit-report: [audit-report] }, sees: { case-file-audit-report: [housing, childrens-group/members, adults-board/members] }, closed to: [probation, dspp-executive/members] } }
+
+  case-file-executive-reads:
+    name: The report of a case file audit goes to the Executive once the findings are ratified
+    rules: [DU-N-04, DU-I-10]
+    from: tool-sent
+    given: [{ do: learning-event }, { do: audit-report }, { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }]
+    when: { do: executive-told }
+    then: { steps: { on-website: open }, sees: { case-file-audit-report: [dspp-executive/members] } }
+
   told-then-on-the-website:
     name: The learning is put on the website after the Executive has seen it
     rules: [DU-G-11]
@@ -1179,6 +1494,26 @@ examples:
       - { when: { do: audit-report, answers: { good-practice-found: yes } }, then: { steps: { practice-acknowledged: open }, tells: { practice-acknowledged: [Senior Management Team] } } }
       - { when: { do: audit-report, answers: { good-practice-found: no } }, then: { steps: { practice-acknowledged: not asked } } }
 
+  case-file-good-practice-asked:
+    name: The report of a case file audit says whether it found good practice
+    rules: [DU-O-05]
+    from: audit-opened
+    given: [{ at: 2026-05-11, reach: audit-report }]
+    rows:
+      - { then: { steps: { practice-acknowledged: not asked } } }
+      - { when: { do: audit-report, without: good-practice-found }, then: { marked: { note: [DU-O-05] }, steps: { practice-acknowledged: not asked } } }
+      - { when: { do: audit-report, answers: { good-practice-found: no } }, then: { steps: { practice-acknowledged: not asked } } }
+      - { when: { facts: { good-practice-found: yes } }, then: { steps: { practice-acknowledged: waits } } }
+
+  case-file-good-practice-named:
+    name: The good practice found by a case file audit is described to the Senior Management Team
+    rules: [DU-O-05]
+    from: audit-opened
+    given: [{ at: 2026-05-11, reach: audit-report }, { do: audit-report, answers: { good-practice-found: yes } }]
+    rows:
+      - { when: { do: practice-acknowledged }, then: { marked: { note: none }, steps: { practice-acknowledged: met }, tells: { practice-acknowledged: [Senior Management Team] } } }
+      - { when: { do: practice-acknowledged, without: practice-praised }, then: { marked: { note: [DU-O-05] } } }
+
   audit-plan:
     name: The Quality Assurance and Performance Sub Group, led by its chair, agrees the plan before work on it starts
     rules: [DU-I-11]
@@ -1197,6 +1532,34 @@ examples:
     rows:
       - { when: { do: plan-monitored }, then: { refused: [DU-N-02] } }
       - { when: { do: plan-begun }, then: { steps: { plan-monitored: open }, tells: { plan-monitored: [Chair of the Quality Assurance and Performance Sub Group, the group or board that ratified the findings] } } }
+
+  audit-progress-due:
+    name: Progress on the plan of a case file audit is due three months after the plan is sent out
+    rules: [DU-N-02]
+    from: reported-on-a-child
+    given: [{ decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }]
+    when: { at: 2026-06-01, do: plan-begun }
+    then: { due: { DU-N-02: 2026-09-01 } }
+
+  case-file-impact:
+    name: The impact of an action from a case file audit is checked six months after it is done
+    rules: [DU-O-11]
+    from: reported-on-a-child
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked, recommendation-reconsidered: not asked } } }
+      - { when: { at: 2027-06-15, add: completed action }, then: { steps: { impact-checked: open }, due: { DU-O-11: 2027-12-15 } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+
+  case-file-unchanged:
+    name: If a case file audit has not changed practice, the sub group reconsiders the recommendation and gives its reasons
+    rules: [DU-O-11]
+    from: reported-on-a-child
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { steps: { recommendation-reconsidered: open }, options: { recommendation-reconsidered: [further-action, no-further-action] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [quality-assurance-group/members] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [quality-assurance-group/members], without: response-reasons }, then: { marked: { note: [DU-O-11] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, by: learning-group/members }, then: { refused: [DU-O-11] } }
 
 # Courses
 
@@ -1224,6 +1587,25 @@ examples:
     rows:
       - { when: { at: 2027-02-28, do: participants-survey }, then: { marked: { late: none }, steps: { managers-survey: open } } }
       - { when: { at: 2027-02-27, do: participants-survey }, then: { marked: { note: [DU-H-22] } } }
+      - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
+
+  multi-agency-course-entered:
+    name: Only the Learning and Development Co-ordinator registers a multi-agency course, with its completion date
+    rules: [DU-O-06, DU-H-22]
+    review: multi-agency-course
+    rows:
+      - { when: { at: 2026-08-20, refer: multi-agency-course, by: housing }, then: { refused: [DU-O-06] } }
+      - { when: { at: 2026-08-20, refer: multi-agency-course, by: learning-coordinator, without: course-completed-on }, then: { marked: { note: [DU-H-22] } } }
+
+  multi-agency-course-surveys:
+    name: Participants in a multi-agency course are surveyed three months after it ends, and their managers afterwards
+    rules: [DU-H-22, DU-O-07]
+    review: multi-agency-course
+    given: [{ at: 2026-08-20, refer: multi-agency-course, answers: { course-completed-on: 2026-08-10 } }]
+    rows:
+      - { then: { due: { DU-H-22: "2026-11-10, not before 2026-11-10" }, steps: { participants-survey: open, managers-survey: waits } } }
+      - { when: { at: 2026-11-10, do: participants-survey }, then: { marked: { note: none }, steps: { managers-survey: open } } }
+      - { when: { at: 2026-11-09, do: participants-survey }, then: { marked: { note: [DU-H-22] } } }
       - { when: { do: managers-survey }, then: { refused: [DU-O-07] } }
 
 # Confidentiality
@@ -1298,6 +1680,32 @@ examples:
     when: { do: practice-draft, without: review-report }
     then: { refused: [DU-M-06], sees: { practice-review-drafts: [business-manager, not housing] } }
 
+  practice-draft-submitted:
+    name: The author submits the draft, which the meeting can then read
+    rules: [DU-M-05, DU-M-06]
+    from: reviewer-at-work
+    when: { do: practice-draft }
+    then: { steps: { practice-sign-off: open, practice-report: waits }, drawn: { practice-review-drafts: [practice-draft] }, sees: { practice-review-drafts: [rapid-review-meeting/police, practice-reviewer, business-manager, not west-midlands-police, not housing] } }
+
+  practice-sign-off:
+    name: The meeting signs off the draft, or sends it back and says what must change
+    rules: [DU-M-05, DU-M-06]
+    from: practice-draft-submitted
+    rows:
+      - { when: { decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { steps: { practice-report: open }, sees: { practice-review-drafts: [west-midlands-police, not housing] } } }
+      - { when: { decide: practice-sign-off, option: sent-back, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, then: { steps: { practice-draft: open, practice-sign-off: waits, practice-report: waits } } }
+      - { when: { decide: practice-sign-off, option: sent-back, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police], without: changes-needed }, then: { refused: [DU-M-06] } }
+      - { when: { decide: practice-sign-off, option: signed-off, by: practice-reviewer }, then: { refused: [DU-M-06] } }
+      - { when: { do: practice-report, why: There is no time to wait. }, then: { refused: [DU-M-06] } }
+
+  practice-draft-revised:
+    name: The meeting can sign off a new version of the report
+    rules: [DU-M-06]
+    from: practice-draft-submitted
+    given: [{ decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }, { attach: review-report }]
+    when: { decide: practice-sign-off, option: signed-off, present: [rapid-review-meeting/local-authority, rapid-review-meeting/health, rapid-review-meeting/police] }
+    then: { steps: { practice-sign-off: met } }
+
   on-the-standard-template:
     name: The report is on the standard template
     rules: [DU-M-06]
@@ -1324,6 +1732,44 @@ examples:
       - { when: { do: practice-published, answer: in-full, without: why-in-part }, then: { steps: { practice-published: met } } }
       - { when: { do: practice-published, answer: in-part }, then: { steps: { practice-published: met } } }
       - { when: { do: practice-published, answer: in-part, without: why-in-part }, then: { refused: [DU-P-01] } }
+
+  published-within-six-months:
+    name: A practice review is published within six months of the decision to hold it
+    rules: [NA-C-24]
+    from: report-written
+    rows:
+      - { then: { due: { NA-C-24: 2026-09-12 } } }
+      - { when: { at: 2026-09-13, do: practice-published, answer: in-full }, then: { marked: { late: [NA-C-24] } } }
+
+  after-the-practice-report:
+    name: The completed report is shown to the family and reported to the sub group, and an action plan follows
+    rules: [DU-S-02, DU-N-05, DU-Q-02]
+    from: report-written
+    given: [{ add: family member }]
+    rows:
+      - { then: { steps: { family-shown-report: open, family-told-date: open, reported: open, action-plan: open, progress-reported: waits }, tells: { reported: [Learning and Improvement Sub Group], progress-reported: [Learning and Improvement Sub Group] } } }
+      - { when: { at: 2026-07-01, do: action-plan, answer: agreed }, then: { steps: { progress-reported: open }, due: { DU-Q-02: 2026-10-01 } } }
+      - { when: { do: action-plan, answer: none-needed }, then: { steps: { action-plan: met, progress-reported: not asked } } }
+
+  practice-review-impact:
+    name: The impact of an action from a practice review is checked six months after it is done
+    rules: [DU-O-11]
+    from: report-written
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked, recommendation-reconsidered: not asked } } }
+      - { when: { at: 2027-06-15, add: completed action }, then: { steps: { impact-checked: open }, due: { DU-O-11: 2027-12-15 } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+
+  practice-review-unchanged:
+    name: If a practice review has not changed practice, the sub group reconsiders the recommendation and gives its reasons
+    rules: [DU-O-11]
+    from: report-written
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { steps: { recommendation-reconsidered: open }, options: { recommendation-reconsidered: [further-action, no-further-action] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [learning-group/members] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [learning-group/members], without: response-reasons }, then: { marked: { note: [DU-O-11] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, by: rapid-review-meeting/police }, then: { refused: [DU-O-11] } }
 
   a-draft-until-published:
     name: Until it is published, the report is a draft that only the partners and the Business Manager can see
@@ -1355,6 +1801,26 @@ examples:
       - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
 
+  adult-review-impact:
+    name: The impact of an action from a Safeguarding Adult Review is checked six months after it is done
+    rules: [DU-O-11]
+    from: signed-off
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked, recommendation-reconsidered: not asked } } }
+      - { when: { at: 2027-06-15, add: completed action }, then: { steps: { impact-checked: open }, due: { DU-O-11: 2027-12-15 } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+
+  adult-review-unchanged:
+    name: If a Safeguarding Adult Review has not changed practice, the sub group reconsiders the recommendation and gives its reasons
+    rules: [DU-O-11]
+    from: signed-off
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { steps: { recommendation-reconsidered: open }, options: { recommendation-reconsidered: [further-action, no-further-action] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [learning-group/members] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [learning-group/members], without: response-reasons }, then: { marked: { note: [DU-O-11] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, by: adults-board/members }, then: { refused: [DU-O-11] } }
+
   open-once-published:
     name: Agencies can read the report once it is published
     rules: [DU-M-05]
@@ -1371,6 +1837,42 @@ examples:
     rows:
       - { when: { at: 2022-08-01, fulfil: { annual-report: 2021-09-01 } }, then: { duties: { annual-report: by 2022-12-31 } } }
       - { when: { at: 2021-08-02, fulfil: { annual-report: 2021-06-01 } }, then: { duties: { annual-report: kept } } }
+
+  annual-report-opened:
+    name: The Business Manager opens the annual report and says when the draft is due
+    rules: [DU-P-05]
+    review: partnership-annual-report
+    rows:
+      - { when: { at: 2026-04-01, refer: partnership-annual-report, answers: { report-due: 2026-06-30 } }, then: { due: { DU-P-05: 2026-06-30 }, steps: { written: open, approval: waits, published: waits } } }
+      - { when: { at: 2026-04-01, refer: partnership-annual-report, without: report-due }, then: { marked: { note: [DU-P-05] } } }
+      - { when: { at: 2026-04-01, refer: partnership-annual-report, by: housing }, then: { refused: [DU-P-05] } }
+
+  annual-report-written:
+    name: The annual report is attached and sent for approval
+    rules: [DU-P-05]
+    review: partnership-annual-report
+    given: [{ at: 2026-04-01, refer: partnership-annual-report, answers: { report-due: 2026-06-30 } }]
+    rows:
+      - { when: { do: written }, then: { steps: { approval: open, published: waits } } }
+      - { when: { do: written, without: period-report }, then: { refused: [DU-P-05] } }
+
+  annual-report-approved:
+    name: The Board approves the annual report for publication or sends it back
+    rules: [DU-P-05]
+    review: partnership-annual-report
+    given: [{ at: 2026-04-01, refer: partnership-annual-report, answers: { report-due: 2026-06-30 } }, { do: written }]
+    rows:
+      - { when: { decide: approval, option: approved, present: [adults-board/members] }, then: { steps: { published: open } } }
+      - { when: { decide: approval, option: amend, present: [adults-board/members] }, then: { steps: { written: open, approval: waits, published: waits } } }
+      - { when: { decide: approval, option: approved, by: partnership-chair }, then: { refused: [DU-P-05] } }
+
+  annual-report-revised:
+    name: The Board can approve a new version of the annual report
+    rules: [DU-P-05]
+    review: partnership-annual-report
+    given: [{ at: 2026-04-01, refer: partnership-annual-report, answers: { report-due: 2026-06-30 } }, { do: written }, { decide: approval, option: approved, present: [adults-board/members] }, { attach: period-report }]
+    when: { decide: approval, option: approved, present: [adults-board/members] }
+    then: { steps: { approval: met } }
 
   audit-deadline:
     name: An audit with a deadline of 30 June makes every return due on 30 June
@@ -1389,6 +1891,46 @@ examples:
     when: { by: partnership-chair, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
 
+  decision-audit-response:
+    name: The Executive answers the recommendations of an audit of decisions, or notes the report
+    rules: [DU-Q-01]
+    from: decision-audit-is-answered
+    rows:
+      - { when: { decide: audit-answered, option: answered, present: [dspp-executive/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, present: [dspp-executive/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, by: partnership-chair }, then: { refused: [DU-Q-01] } }
+
+  decision-audit-opened:
+    name: Only the Independent Chair opens an audit of decisions
+    rules: [DU-Q-01]
+    review: decision-audit
+    rows:
+      - { when: { at: 2026-03-02, by: partnership-chair, refer: decision-audit }, then: { steps: { audit-submitted: open, audit-answered: waits } } }
+      - { when: { at: 2026-03-02, by: housing, refer: decision-audit }, then: { refused: [DU-Q-01] } }
+
+  scrutiny-diary:
+    name: The Independent Chair keeps the scrutiny work diary
+    rules: [DU-Q-01]
+    review: scrutiny-work-diary
+    rows:
+      - { when: { at: 2026-03-02, by: partnership-chair, refer: scrutiny-work-diary } }
+      - { when: { at: 2026-03-02, by: housing, refer: scrutiny-work-diary }, then: { refused: [DU-Q-01] } }
+
+  bulletin:
+    name: The Business Manager or the Learning and Improvement Sub Group starts a bulletin
+    rules: [DU-O-09]
+    review: partnership-bulletin
+    rows:
+      - { when: { at: 2026-03-02, refer: partnership-bulletin, by: business-manager }, then: { steps: { bulletin-sent: open } } }
+      - { when: { at: 2026-03-02, refer: partnership-bulletin, by: learning-group/members }, then: { steps: { bulletin-sent: open } } }
+      - { when: { at: 2026-03-02, refer: partnership-bulletin, by: housing }, then: { refused: [DU-O-09] } }
+
+  board-action-log:
+    name: The Business Manager opens a log of a board's actions
+    rules: [DU-A-05]
+    review: board-action-log
+    when: { at: 2026-03-02, by: business-manager, refer: board-action-log }
+
   several-subjects:
     name: An audit of several children is sent with one deadline
     rules: [DU-T-01, DU-T-08]
@@ -1399,6 +1941,18 @@ examples:
       - { involve: [housing, education] }
     when: { do: sent }
     then: { due: { DU-T-01: 2026-06-30 }, steps: { returns: open, concerns: not asked, learning-event: open, audit-report: waits } }
+
+  several-subjects-opened:
+    name: The sub group's chair opens a multi-agency audit, stating who it is about, its scope, its timescale and its deadline
+    rules: [DU-T-01, DU-A-06, DU-G-11]
+    review: multi-agency-audit
+    rows:
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, by: quality-assurance-chair, answers: { audit-of: child } }, then: { steps: { sent: open, returns: waits, learning-event: waits, audit-report: waits, ratified-for-a-child: waits, executive-told: waits, plan-agreed: waits, plan-begun: waits, plan-monitored: waits, on-website: waits } } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, by: housing }, then: { refused: [DU-T-01] } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: audit-of }, then: { refused: [DU-A-06] } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: scope }, then: { refused: [DU-T-01] } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: timescale }, then: { refused: [DU-T-01] } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: deadline }, then: { refused: [DU-T-01] } }
 
   several-subjects-returns:
     name: An agency's return is complete when it has answered for every subject
@@ -1415,6 +1969,15 @@ examples:
     rows:
       - { when: { do: learning-event }, then: { steps: { audit-report: open } } }
       - { when: { do: audit-report }, then: { refused: [DU-T-11] } }
+
+  several-subjects-event-first:
+    name: The report cannot come before the learning event, nor the event before the audit is sent, even with a reason
+    rules: [DU-T-10]
+    review: multi-agency-audit
+    given: [{ at: 2026-03-02, refer: multi-agency-audit, answers: { audit-of: child } }]
+    rows:
+      - { when: { do: learning-event, why: There is no time to wait. }, then: { refused: [DU-T-10] } }
+      - { when: { do: audit-report, why: There is no time to wait. }, then: { refused: [DU-T-11] } }
 
   several-subjects-readers:
     name: The sub group and the agencies that were asked can read the report
@@ -1441,3 +2004,130 @@ examples:
       - { when: { do: audit-report, without: event-conclusions }, then: { refused: [DU-T-10] } }
       - { when: { do: audit-report, without: main-findings }, then: { refused: [DU-T-11] } }
       - { when: { do: audit-report, without: audit-report-document }, then: { refused: [DU-T-11] } }
+
+  several-subjects-good-practice-asked:
+    name: The report of a multi-agency audit says whether it found good practice
+    rules: [DU-O-05]
+    from: several-subjects
+    given: [{ do: learning-event }]
+    rows:
+      - { then: { steps: { practice-acknowledged: not asked } } }
+      - { when: { do: audit-report, without: good-practice-found }, then: { marked: { note: [DU-O-05] }, steps: { practice-acknowledged: not asked } } }
+      - { when: { do: audit-report, answers: { good-practice-found: no } }, then: { steps: { practice-acknowledged: not asked } } }
+      - { when: { facts: { good-practice-found: yes } }, then: { steps: { practice-acknowledged: waits } } }
+
+  several-subjects-good-practice-named:
+    name: The good practice found by a multi-agency audit is described to the Senior Management Team
+    rules: [DU-O-05]
+    from: several-subjects
+    given: [{ do: learning-event }, { do: audit-report, answers: { good-practice-found: yes } }]
+    rows:
+      - { when: { do: practice-acknowledged }, then: { marked: { note: none }, steps: { practice-acknowledged: met }, tells: { practice-acknowledged: [Senior Management Team] } } }
+      - { when: { do: practice-acknowledged, without: practice-praised }, then: { marked: { note: [DU-O-05] } } }
+
+  several-subjects-readers-in-turn:
+    name: Agencies and the ratifying groups read the report of a multi-agency audit only once it is sent
+    rules: [DU-N-04]
+    from: several-subjects
+    given: [{ do: learning-event }]
+    rows:
+      - { then: { sees: { multi-agency-audit-report: [business-manager, quality-assurance-chair, quality-assurance-group/members, not housing, not childrens-group/members, not adults-board/members, not dspp-executive/members] } } }
+      - { when: { do: audit-report }, then: { tells: { audit-report: [Quality Assurance and Performance Sub Group, each involved agency] }, drawn: { multi-agency-audit-report: [audit-report] }, sees: { multi-agency-audit-report: [housing, childrens-group/members, adults-board/members] }, closed to: [probation, dspp-executive/members] } }
+
+  several-subjects-executive-reads:
+    name: The report of a multi-agency audit goes to the Executive once the findings are ratified
+    rules: [DU-N-04, DU-I-10]
+    from: several-subjects
+    given: [{ do: learning-event }, { do: audit-report }, { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }]
+    when: { do: executive-told }
+    then: { steps: { on-website: open }, sees: { multi-agency-audit-report: [dspp-executive/members] } }
+
+  several-children-ratified:
+    name: The Children's Partnership Group ratifies the findings of an audit of several children, or sends them back and says what must change
+    rules: [DU-A-06, DU-I-10]
+    from: several-subjects-readers
+    rows:
+      - { then: { steps: { executive-told: waits } } }
+      - { when: { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members], without: changes-needed }, then: { steps: { executive-told: open, on-website: waits } } }
+      - { when: { decide: ratified-for-a-child, option: sent-back, present: [childrens-group/members] }, then: { steps: { audit-report: open, ratified-for-a-child: waits, executive-told: waits } } }
+      - { when: { decide: ratified-for-a-child, option: sent-back, present: [childrens-group/members], without: changes-needed }, then: { refused: [DU-A-06] } }
+      - { when: { decide: ratified-for-a-child, option: ratified, by: adults-board/members }, then: { refused: [DU-A-06] } }
+
+  several-adults:
+    name: The findings on several adults go to the Board
+    rules: [DU-A-06]
+    review: multi-agency-audit
+    given: [{ at: 2026-03-02, refer: multi-agency-audit, answers: { audit-of: adult, deadline: 2026-06-30 } }, { involve: [housing] }, { do: sent }, { do: learning-event }]
+    when: { do: audit-report }
+    then: { steps: { ratified-for-an-adult: open, ratified-for-a-child: not asked } }
+
+  several-adults-ratified:
+    name: The Board ratifies the findings of an audit of several adults, or sends them back and says what must change
+    rules: [DU-A-06, DU-I-10]
+    from: several-adults
+    rows:
+      - { then: { steps: { executive-told: waits } } }
+      - { when: { decide: ratified-for-an-adult, option: ratified, present: [adults-board/members], without: changes-needed }, then: { steps: { executive-told: open, on-website: waits } } }
+      - { when: { decide: ratified-for-an-adult, option: sent-back, present: [adults-board/members] }, then: { steps: { audit-report: open, ratified-for-an-adult: waits, executive-told: waits } } }
+      - { when: { decide: ratified-for-an-adult, option: sent-back, present: [adults-board/members], without: changes-needed }, then: { refused: [DU-A-06] } }
+      - { when: { decide: ratified-for-an-adult, option: ratified, by: childrens-group/members }, then: { refused: [DU-A-06] } }
+
+  several-children-revised:
+    name: A new version of the report on several children can be ratified
+    rules: [DU-A-06]
+    from: several-subjects-readers
+    given: [{ decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }, { attach: audit-report-document }]
+    when: { decide: ratified-for-a-child, option: ratified, present: [childrens-group/members] }
+    then: { steps: { ratified-for-a-child: met } }
+
+  several-adults-revised:
+    name: A new version of the report on several adults can be ratified
+    rules: [DU-A-06]
+    from: several-adults
+    given: [{ decide: ratified-for-an-adult, option: ratified, present: [adults-board/members] }, { attach: audit-report-document }]
+    when: { decide: ratified-for-an-adult, option: ratified, present: [adults-board/members] }
+    then: { steps: { ratified-for-an-adult: met } }
+
+  several-subjects-website:
+    name: The learning from a multi-agency audit is added to the website
+    rules: [DU-O-04, DU-G-11]
+    from: several-subjects-executive-reads
+    when: { do: on-website }
+    then: { steps: { on-website: met } }
+
+  several-subjects-plan:
+    name: The Quality Assurance and Performance Sub Group agrees the plan of a multi-agency audit
+    rules: [DU-I-11]
+    from: several-subjects-readers
+    rows:
+      - { when: { decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }, then: { steps: { plan-begun: open, plan-monitored: waits, returns: not asked }, tells: { plan-begun: [the leads of the sub groups] } } }
+      - { when: { decide: plan-agreed, option: agreed, by: childrens-group/members }, then: { refused: [DU-I-11] } }
+      - { when: { do: plan-begun }, then: { refused: [DU-I-11] } }
+
+  several-subjects-progress:
+    name: Progress on the plan of a multi-agency audit is due three months after the plan is sent out
+    rules: [DU-N-02, DU-N-03]
+    from: several-subjects-readers
+    given: [{ decide: plan-agreed, option: agreed, present: [quality-assurance-group/members] }]
+    when: { at: 2026-07-06, do: plan-begun }
+    then: { due: { DU-N-02: 2026-10-06 }, steps: { plan-monitored: open }, tells: { plan-monitored: [Chair of the Quality Assurance and Performance Sub Group, the group or board that ratified the findings] } }
+
+  several-subjects-impact:
+    name: The impact of an action from a multi-agency audit is checked six months after it is done
+    rules: [DU-O-11]
+    from: several-subjects-readers
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked, recommendation-reconsidered: not asked } } }
+      - { when: { at: 2027-06-15, add: completed action }, then: { steps: { impact-checked: open }, due: { DU-O-11: 2027-12-15 } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+
+  several-subjects-unchanged:
+    name: If a multi-agency audit has not changed practice, the sub group reconsiders the recommendation and gives its reasons
+    rules: [DU-O-11]
+    from: several-subjects-readers
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { steps: { recommendation-reconsidered: open }, options: { recommendation-reconsidered: [further-action, no-further-action] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [quality-assurance-group/members] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [quality-assurance-group/members], without: response-reasons }, then: { marked: { note: [DU-O-11] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, by: learning-group/members }, then: { refused: [DU-O-11] } }
