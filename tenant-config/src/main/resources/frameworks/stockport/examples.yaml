@@ -42,6 +42,14 @@ examples:
     when: { at: 2026-03-02, by: housing, refer: case-referral, answers: { ethnic-group: white-irish, immigration-status: none-of-these, ofsted-told: no, referrer-contact: Invented office. } }
     then: { marked: { note: none }, tests: { ST-F-10: yes } }
 
+  safety-and-proceedings:
+    name: Form A may say how children are being kept safe and which proceedings are under way
+    rules: [ST-F-01]
+    review: case-referral
+    rows:
+      - { when: { at: 2026-03-02, by: housing, refer: case-referral, answers: { present-safety: The child is staying with an aunt., parallel-proceedings: A police investigation. } }, then: { marked: { note: none } } }
+      - { when: { at: 2026-03-02, by: housing, refer: case-referral, without: [present-safety, parallel-proceedings, referrer-contact] }, then: { marked: { note: none } } }
+
   who-circulates:
     name: Every referral goes to the Head of Safeguarding, who circulates it
     rules: [ST-A-08]
@@ -91,6 +99,12 @@ examples:
         quality-assurance: [members x20]
         implementation-sub-group: [members x20]
         training-sub-group: [members x20]
+
+  consideration-panel-seats:
+    name: The Service Director and the Head of Safeguarding sit on the consideration panel with its other members
+    rules: [ST-A-03]
+    review: case-referral
+    then: { seats: { consideration-panel: [service-director, head-of-safeguarding, members x20] } }
 
   who-is-appointed:
     name: Group members and role holders must come from the relevant agency
@@ -155,6 +169,16 @@ examples:
     rows:
       - { when: { by: health-services, do: agency-reports, answer: report }, then: { steps: { agency-reports: open } } }
       - { when: { by: housing, do: agency-reports, answer: not-involved }, then: { steps: { agency-reports: open } } }
+
+  reports-follow-the-request:
+    name: The Head of Safeguarding requests the reports before any agency sends one
+    rules: [ST-G-04, ST-L-06]
+    from: likely-case
+    given: [{ involve: [housing] }]
+    rows:
+      - { when: { by: housing, do: agency-reports, answer: report }, then: { refused: [ST-L-06] } }
+      - { when: { by: housing, do: agency-reports-asked }, then: { refused: [ST-G-04] } }
+      - { when: { by: head-of-safeguarding, do: agency-reports-asked }, then: { steps: { agency-reports-asked: met, agency-reports: open } } }
 
   panel-day:
     name: The day of the panel
@@ -224,6 +248,33 @@ examples:
     when: { decide: panel-decision, option: scr-consideration, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
     then: { steps: { consideration-meeting: not asked, service-director-recommendation: open } }
 
+  likely-case-not-put-forward:
+    name: The Service Director makes no recommendation unless the panel puts the case forward
+    rules: [ST-I-02]
+    from: likely-case
+    given: [{ at: 2026-03-20, reach: panel-decision }]
+    rows:
+      - { then: { steps: { service-director-recommendation: waits } } }
+      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { service-director-recommendation: not asked, chair-decision: not asked } } }
+      - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { service-director-recommendation: not asked, chair-decision: not asked } } }
+
+  consideration-when-not-known:
+    name: The consideration panel meets if it is not known whether the criteria are likely to be met
+    rules: [ST-G-05]
+    from: serious
+    when: { facts: { scr-likely: not known } }
+    then: { steps: { consideration-meeting: open, service-director-recommendation: waits } }
+
+  only-the-chosen-review:
+    name: Only the steps of the level of review that the panel chose are needed
+    rules: [ST-I-01, ST-G-05, ST-I-04, ST-A-09]
+    from: panel-day
+    rows:
+      - { when: { decide: panel-decision, option: malr, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { consideration-meeting: not asked, method-endorsed: not asked, other-review-started: not asked, dates-circulated: open } } }
+      - { when: { decide: panel-decision, option: other-form, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { consideration-meeting: not asked, agency-checks: not asked, dates-circulated: not asked } } }
+      - { when: { decide: panel-decision, option: scr-consideration, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { method-endorsed: not asked, dates-circulated: not asked } } }
+      - { when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }, then: { steps: { consideration-meeting: not asked, method-endorsed: not asked, other-review-started: not asked, dates-circulated: not asked } } }
+
   considered:
     name: The consideration panel has met
     from: serious
@@ -259,10 +310,43 @@ examples:
       - { when: { decide: chair-decision, option: other-form }, then: { steps: { other-review-started: open } } }
       - { when: { decide: chair-decision, option: other-form, without: method }, then: { refused: [ST-I-04] } }
 
+  chair-names-the-method:
+    name: The Independent Chair names a methodology only for a review in another form
+    rules: [ST-I-04, ST-E-06]
+    from: recommended
+    rows:
+      - { when: { decide: chair-decision, option: other-form, answers: { method: systems-review } } }
+      - { when: { decide: chair-decision, option: other-form, answers: { method: root-cause-analysis } } }
+      - { when: { decide: chair-decision, option: other-form, answers: { method: appreciative-inquiry } } }
+      - { when: { decide: chair-decision, option: other-form, answers: { method: other } } }
+      - { when: { decide: chair-decision, option: scr, without: method }, then: { steps: { other-review-started: not asked } } }
+      - { when: { decide: chair-decision, option: no-scr, without: method }, then: { steps: { other-review-started: not asked } } }
+
+  scr-decided:
+    name: The Independent Chair decided on a Serious Case Review
+    from: recommended
+    when: { decide: chair-decision, option: scr }
+
+  who-tells-ofsted:
+    name: The Independent Chair informs Ofsted and the national panel
+    rules: [ST-K-01]
+    from: scr-decided
+    rows:
+      - { when: { by: board-chair, do: ofsted-and-panel-told }, then: { steps: { ofsted-and-panel-told: met } } }
+      - { when: { by: service-director, do: ofsted-and-panel-told }, then: { refused: [ST-K-01] } }
+
   decided-against:
     name: The Independent Chair decided against a Serious Case Review
     from: recommended
     when: { decide: chair-decision, option: no-scr }
+
+  who-submits-a-decision-against:
+    name: The Independent Chair submits a decision against a review to the national panel
+    rules: [ST-K-02]
+    from: decided-against
+    rows:
+      - { when: { by: board-chair, do: no-review-submitted }, then: { steps: { no-review-submitted: met, national-panel-scrutiny: open } } }
+      - { when: { by: service-director, do: no-review-submitted }, then: { refused: [ST-K-02] } }
 
   national-panel:
     name: The national panel may overturn a decision against a review
@@ -271,6 +355,8 @@ examples:
     rows:
       - { when: { endorse: national-panel-scrutiny, outcome: overturned }, then: { steps: { chair-decision: met, scr-commissioned: open, ofsted-and-panel-told: open } } }
       - { when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { chair-decision: met } } }
+      - { name: An upheld decision leads to no review, when: { endorse: national-panel-scrutiny, outcome: accepted }, then: { steps: { national-panel-scrutiny: met, scr-commissioned: not asked } } }
+      - { name: Silence from the national panel is not agreement, when: { at: 2027-03-22, held: {} }, then: { steps: { national-panel-scrutiny: open } } }
 
   overturned-for-good:
     name: A decision overturned by the national panel cannot be made again
@@ -314,6 +400,7 @@ examples:
       - { when: { do: scr-commissioned, answers: { lead-independent: no } }, then: { refused: [ST-B-04] } }
       - { when: { do: scr-commissioned, without: lead }, then: { refused: [ST-B-04, input] } }
       - { when: { do: scr-commissioned }, then: { steps: { scr-panel-agreed: open } } }
+      - { when: { do: scr-commissioned, without: lead-independent }, then: { refused: [ST-B-04] } }
 
   scr-panel:
     name: The members of a Serious Case Review panel are recorded
@@ -342,6 +429,33 @@ examples:
       - { when: { do: scr-scope-agreed, without: scr-method }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-scope-agreed, without: scr-terms }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-scope-agreed, without: scr-interviews }, then: { refused: [ST-G-02] } }
+      - { when: { do: scr-scope-agreed, without: scr-terms-document }, then: { refused: [ST-G-02] } }
+      - { when: { do: scr-scope-agreed, by: housing }, then: { refused: [ST-G-02] } }
+
+  scr-scoped:
+    name: The scope of the Serious Case Review has been agreed
+    rules: [ST-G-02, ST-S-03]
+    from: scr-decided
+    given: [{ reach: scr-draft }]
+    then: { steps: { scr-draft: open, scr-interviews-held: open, scr-conducted: waits, scr-sign-off: waits } }
+
+  scr-draft:
+    name: The lead reviewer submits a draft report before the review is recorded as carried out
+    rules: [ST-G-02]
+    from: scr-scoped
+    rows:
+      - { when: { by: lead-reviewer, do: scr-draft }, then: { steps: { scr-draft: met, scr-conducted: open, scr-sign-off: waits } } }
+      - { when: { do: scr-draft, without: scr-report }, then: { refused: [ST-G-02] } }
+      - { when: { do: scr-conducted }, then: { refused: [ST-G-02] } }
+
+  scr-interviews:
+    name: Every practitioner on the list is interviewed
+    rules: [ST-S-03]
+    from: scr-scoped
+    given: [{ add: [practitioner, practitioner] }, { contact: scr-interviews-held, with: first }]
+    rows:
+      - { then: { steps: { scr-interviews-held: open } } }
+      - { when: { contact: scr-interviews-held, with: second }, then: { steps: { scr-interviews-held: met } } }
 
   scr-carried-out:
     name: The review has been carried out
@@ -359,6 +473,26 @@ examples:
       - { when: { decide: scr-sign-off, option: signed-off, by: board-chair }, then: { refused: [ST-I-06] } }
       - { when: { decide: scr-sign-off, option: signed-off, by: head-of-safeguarding }, then: { refused: [ST-I-06] } }
 
+  scr-sent-back:
+    name: The Board says what must change only when it sends the report back to the lead reviewer
+    rules: [ST-I-06]
+    from: scr-carried-out
+    rows:
+      - { when: { decide: scr-sign-off, option: sent-back, present: [safeguarding-board/members] }, then: { steps: { scr-draft: open, scr-conducted: waits, scr-publication: waits } } }
+      - { when: { decide: scr-sign-off, option: sent-back, present: [safeguarding-board/members], without: changes-needed }, then: { refused: [ST-I-06] } }
+      - { when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members], without: changes-needed }, then: { steps: { scr-sign-off: met } } }
+      - { when: { decide: scr-sign-off, option: not-signed-off, present: [safeguarding-board/members], without: [scr-report, changes-needed] }, then: { steps: { scr-sign-off: met } } }
+
+  comments-on-the-scr:
+    name: Comments on the draft Serious Case Review are answered before the Board signs it off
+    rules: [ST-I-06]
+    from: scr-carried-out
+    given: [{ comment on: scr-report }]
+    rows:
+      - { when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }, then: { refused: [ST-I-06], says: has not been answered } }
+      - { when: { decide: scr-sign-off, option: not-signed-off, present: [safeguarding-board/members] }, then: { steps: { scr-sign-off: met } } }
+      - { when: { decide: scr-sign-off, option: sent-back, present: [safeguarding-board/members] }, then: { steps: { scr-draft: open } } }
+
   publication-considered:
     name: Publication is considered, with reasons
     rules: [ST-P-03]
@@ -368,6 +502,33 @@ examples:
       - { when: { do: scr-publication }, then: { steps: { scr-publication: met } } }
       - { when: { do: scr-publication, without: publication }, then: { refused: [ST-G-02] } }
       - { when: { do: scr-publication, without: publication-reasons }, then: { refused: [ST-G-02] } }
+
+  scr-signed-off:
+    name: The Board has signed off the Serious Case Review
+    rules: [ST-G-02, ST-S-01]
+    from: scr-carried-out
+    when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }
+    then: { steps: { family-shown-report: open, family-told-date: waits, scr-published: not asked } }
+
+  scr-published-or-not:
+    name: A Serious Case Review is published only if the Independent Chair decides that it will be
+    rules: [ST-G-02, ST-P-03]
+    from: scr-signed-off
+    rows:
+      - { when: { do: scr-publication, answers: { publication: yes } }, then: { steps: { scr-published: open, family-told-date: open } } }
+      - { when: { do: scr-publication, answers: { publication: no } }, then: { steps: { scr-published: not asked } } }
+      - { when: { do: scr-publication, by: service-director }, then: { refused: [ST-G-02] } }
+
+  scr-published:
+    name: The Head of Safeguarding publishes the review and tells the family the date
+    rules: [ST-G-02, ST-S-01]
+    from: scr-signed-off
+    given: [{ do: scr-publication, answers: { publication: yes } }]
+    rows:
+      - { when: { by: head-of-safeguarding, do: scr-published }, then: { steps: { scr-published: met } } }
+      - { when: { by: housing, do: scr-published }, then: { refused: [ST-G-02] } }
+      - { when: { do: family-told-date }, then: { steps: { family-told-date: met } } }
+      - { when: { do: family-shown-report }, then: { steps: { family-shown-report: met } } }
 
   other-form:
     name: The panel chooses another type of review
@@ -385,6 +546,7 @@ examples:
       - { when: { endorse: method-endorsed, outcome: endorsed }, then: { steps: { other-review-started: open } } }
       - { when: { endorse: method-endorsed, outcome: not-endorsed }, then: { steps: { panel-decision: returned, other-review-started: waits } } }
       - { when: { endorse: method-endorsed, outcome: endorsed, by: service-director }, then: { refused: [ST-I-04] } }
+      - { name: Silence from the Independent Chair is not endorsement, when: { at: 2027-03-22, held: {} }, then: { steps: { method-endorsed: open, other-review-started: waits } } }
 
   independent-author:
     name: A review in another form may have an independent author or chair
@@ -534,6 +696,54 @@ examples:
       - { when: { by: housing, do: chronologies, answer: chronology, without: chronology }, then: { marked: { note: [ST-L-02] } } }
       - { when: { by: housing, do: chronologies, answer: not-involved, without: chronology }, then: { marked: { note: none } } }
 
+  what-a-chronology-records:
+    name: An entry gives the date, event, source and outcome, and says whether the child was seen and whether it is a key event
+    rules: [ST-L-02]
+    from: malr
+    given: [{ do: dates-circulated }, { involve: [housing] }]
+    when: { by: housing, do: chronologies, answer: chronology, answers: { chronology: [{ day: 2025-11-20, event: A home visit., source: The tenancy file., meaning: A repair was ordered., subject-seen: yes, key-event: no }] } }
+    then: { marked: { note: none }, entries: { combined-chronology: [housing 2025-11-20] } }
+
+  discussion-held:
+    name: After the open discussion, the report is drafted and a second meeting may be held
+    rules: [ST-G-03, ST-G-09, ST-D-02]
+    from: malr
+    given: [{ reach: discussion }]
+    when: { do: discussion }
+    then: { steps: { second-discussion: open, further-discussion: waits, malr-draft: open, malr-sign-off: waits, findings: waits } }
+
+  malr-draft:
+    name: The Head of Safeguarding submits a review report or case summary before the findings are agreed
+    rules: [ST-G-09, ST-I-07]
+    from: discussion-held
+    rows:
+      - { when: { by: head-of-safeguarding, do: malr-draft }, then: { steps: { malr-draft: met, malr-sign-off: open, findings: waits } } }
+      - { when: { do: malr-draft, without: review-report }, then: { refused: [ST-G-09] } }
+      - { when: { do: findings }, then: { refused: [ST-I-07] } }
+
+  malr-drafted:
+    name: The draft of the learning review report has been submitted
+    from: discussion-held
+    when: { do: malr-draft }
+
+  malr-sign-off:
+    name: The review panel agrees the report, or sends it back and says what must change
+    rules: [ST-I-07]
+    from: malr-drafted
+    rows:
+      - { when: { decide: malr-sign-off, option: signed-off, without: changes-needed }, then: { steps: { malr-sign-off: met, findings: open }, options: { malr-sign-off: [signed-off, sent-back] } } }
+      - { when: { decide: malr-sign-off, option: sent-back }, then: { steps: { malr-draft: open, findings: waits } } }
+      - { when: { decide: malr-sign-off, option: sent-back, without: changes-needed }, then: { refused: [ST-I-07] } }
+      - { when: { decide: malr-sign-off, option: signed-off, by: housing }, then: { refused: [ST-I-07] } }
+
+  comments-on-the-malr:
+    name: Comments on the draft learning review report are answered before it is agreed
+    rules: [ST-I-07]
+    from: malr-drafted
+    given: [{ comment on: review-report }]
+    when: { decide: malr-sign-off, option: signed-off }
+    then: { refused: [ST-I-07], says: has not been answered }
+
   discussed:
     name: The discussion has been held
     from: malr
@@ -583,6 +793,35 @@ examples:
     rules: [ST-M-01]
     from: form-a
     then: { sees: { referral-form: [learning-and-improvement-panel/police, head-of-safeguarding, board-administrator, board-chair, not housing, not education-service, not performance-manager] } }
+
+  form-holds-the-referral:
+    name: The referral form holds what the referring agency wrote
+    rules: [ST-M-01]
+    from: form-a
+    then: { drawn: { referral-form: [referral education-service] } }
+
+  who-reads-scr-drafts:
+    name: The Board reads a Serious Case Review only once it has been carried out
+    rules: [ST-G-02]
+    from: scr-scoped
+    given: [{ do: scr-draft }]
+    rows:
+      - { then: { sees: { scr-drafts: [head-of-safeguarding, board-administrator, board-chair, lead-reviewer, not safeguarding-board/members, not performance-manager, not housing] }, drawn: { scr-drafts: [scr-draft] }, drafts: [scr-drafts] } }
+      - { when: { do: scr-conducted }, then: { sees: { scr-drafts: [safeguarding-board/members, not housing] }, drafts: [scr-drafts] } }
+
+  scr-no-longer-a-draft:
+    name: A Serious Case Review is no longer a draft once the Board has signed it off
+    rules: [ST-G-02, ST-I-06]
+    from: scr-signed-off
+    then: { drafts: none }
+
+  who-reads-malr-drafts:
+    name: The Board and the Performance and Development Manager read a learning review report only once it is agreed
+    rules: [ST-G-09]
+    from: malr-drafted
+    rows:
+      - { then: { sees: { malr-drafts: [learning-and-improvement-panel/police, head-of-safeguarding, board-administrator, not performance-manager, not safeguarding-board/members, not housing] }, drawn: { malr-drafts: [malr-draft] }, drafts: [malr-drafts] } }
+      - { when: { decide: malr-sign-off, option: signed-off }, then: { sees: { malr-drafts: [performance-manager, safeguarding-board/members, not housing] }, drafts: none } }
 
 # Age limits
 
@@ -642,6 +881,44 @@ examples:
     when: { do: family-invited }
     then: { steps: { family-invited: met, scr-interviews-held: waits } }
 
+  family-told-and-heard:
+    name: In a Serious Case Review, the family is told and their contributions are recorded
+    rules: [ST-S-01]
+    from: scr-decided
+    rows:
+      - { then: { steps: { family-told: open, family-invited: open, family-contributed: open, family-shown-report: waits, family-told-date: waits } } }
+      - { when: { do: family-told }, then: { steps: { family-told: met } } }
+      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
+
+  no-family-without-a-serious-case-review:
+    name: The family is not approached if the Independent Chair decides against a Serious Case Review
+    rules: [ST-S-01]
+    from: decided-against
+    then: { steps: { family-told: not asked, family-invited: not asked, family-contributed: not asked, family-shown-report: not asked, family-told-date: not asked } }
+
+  family-not-shown-an-unsigned-report:
+    name: The family is not shown a report that the Board has not signed off
+    rules: [ST-S-01]
+    from: scr-carried-out
+    given: [{ add: family member }]
+    when: { decide: scr-sign-off, option: not-signed-off, present: [safeguarding-board/members] }
+    then: { steps: { family-shown-report: not asked } }
+
+  promise-to-the-family:
+    name: A promise to the family is due on the agreed date
+    rules: [ST-S-01]
+    from: scr-decided
+    when: { add: promise }
+    then: { steps: { family-promises: open }, due: { ST-S-01: 2026-03-27 } }
+
+  promise-outlasts-the-case:
+    name: A promise to the family must still be kept after the panel decides on no review
+    rules: [ST-S-01]
+    from: panel-day
+    given: [{ add: promise }]
+    when: { decide: panel-decision, option: no-review, present: [learning-and-improvement-panel/safeguarding-unit, learning-and-improvement-panel/social-care, learning-and-improvement-panel/police] }
+    then: { steps: { family-promises: open } }
+
   impact-is-checked:
     name: A completed action is checked, and goes back to the group if practice is unchanged
     rules: [ST-N-02]
@@ -651,6 +928,23 @@ examples:
       - { when: { add: completed action }, then: { steps: { impact-checked: open, recommendation-reconsidered: not asked } } }
       - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+
+  unchanged-practice:
+    name: The Audit and Monitoring Sub Group decides, with reasons, what to do about unchanged practice
+    rules: [ST-N-02]
+    from: plan-circulated
+    given: [{ add: unchanged result }]
+    rows:
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [audit-and-monitoring/members] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [audit-and-monitoring/members] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [audit-and-monitoring/members], without: response-reasons }, then: { marked: { note: [ST-N-02] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, by: housing }, then: { refused: [ST-N-02] } }
+
+  actions-on-the-agenda:
+    name: Progress on action plans is on the agenda of the Audit and Monitoring Sub Group
+    rules: [ST-N-02]
+    when: { at: 2026-03-02, held: {} }
+    then: { agenda: { audit-and-monitoring: [action-plans] } }
 
   budget-and-spend:
     name: A review has a budget and costs. The policy sets no escalation, so an overspend stops nothing
@@ -667,6 +961,14 @@ examples:
       - { then: { steps: { actions-accepted: open } } }
       - { when: { add: accepted action }, then: { steps: { actions-accepted: met } } }
 
+  a-second-meeting:
+    name: A further meeting can follow only if a second one was held
+    rules: [ST-D-02]
+    from: discussion-held
+    rows:
+      - { when: { do: second-discussion, answer: held }, then: { steps: { second-discussion: met, further-discussion: open } } }
+      - { when: { do: second-discussion, answer: not-needed }, then: { steps: { second-discussion: met, further-discussion: not asked } } }
+
   a-third-meeting:
     name: A third meeting is allowed, and is flagged unless a reason is given
     rules: [ST-D-02]
@@ -675,6 +977,7 @@ examples:
     rows:
       - { when: { do: further-discussion, answer: held }, then: { marked: { note: none } } }
       - { when: { do: further-discussion, answer: held, without: why-another }, then: { marked: { note: [ST-D-02] } } }
+      - { name: No reason is needed if there is no third meeting, when: { do: further-discussion, answer: not-needed, without: why-another }, then: { marked: { note: none } } }
 
   a-learning-review-is-not-published:
     name: A learning review has no route to publication
@@ -694,6 +997,15 @@ examples:
       - { when: { do: other-publication, answer: withhold }, then: { steps: { other-published: not asked } } }
       - { when: { do: other-publication, answer: withhold, without: publication-reasons }, then: { refused: [ST-P-02] } }
 
+  another-form-published:
+    name: The Head of Safeguarding publishes a review in another form
+    rules: [ST-P-02]
+    from: other-form
+    given: [{ reach: other-published }]
+    rows:
+      - { when: { by: head-of-safeguarding, do: other-published }, then: { steps: { other-published: met } } }
+      - { when: { by: housing, do: other-published }, then: { refused: [ST-P-02] } }
+
   plan-followed:
     name: The sub groups monitor the plan in turn, and progress is reported to the Board
     rules: [ST-K-05, ST-N-02, ST-N-03]
@@ -702,6 +1014,23 @@ examples:
       - { when: { by: quality-assurance/members, do: board-told-of-progress }, then: { refused: [ST-K-05] } }
       - { when: { by: audit-and-monitoring/members, do: plan-monitored }, then: { steps: { board-told-of-progress: open } } }
       - { when: { by: quality-assurance/members, do: plan-monitored }, then: { refused: [ST-N-02] } }
+
+  learning-waits-for-the-board:
+    name: The learning goes to the sub groups after the findings are reported to the Board
+    rules: [ST-O-01, ST-O-02]
+    from: plan-circulated
+    rows:
+      - { when: { do: implementation-sub-told }, then: { refused: [ST-O-01] } }
+      - { when: { do: training-sub-told }, then: { refused: [ST-O-02] } }
+
+  learning-passed-on:
+    name: The Implementation and Training Sub Groups are each given the learning
+    rules: [ST-O-01, ST-O-02]
+    from: plan-circulated
+    given: [{ do: findings-reported }]
+    rows:
+      - { when: { do: implementation-sub-told }, then: { steps: { implementation-sub-told: met, training-sub-told: open }, tells: { implementation-sub-told: [Implementation Sub Group] } } }
+      - { when: { do: training-sub-told }, then: { steps: { implementation-sub-told: open, training-sub-told: met }, tells: { training-sub-told: [Training Sub Group] } } }
 
   learning-taken-forward:
     name: Each agency that was involved says what it did with the learning
@@ -712,6 +1041,50 @@ examples:
       - { when: { by: housing, do: learning-taken-forward }, then: { steps: { learning-taken-forward: open }, marked: { note: none } } }
       - { when: { by: housing, do: learning-taken-forward, without: done-with-learning }, then: { marked: { note: [ST-N-05] } } }
 
+# Yearly reports, audits, bulletins, courses and logs
+
+  yearly-report-started:
+    name: The administrator starts the yearly report, and the draft is due on the date given
+    rules: [NA-C-30]
+    review: partners-yearly-report
+    when: { at: 2026-04-01, by: board-administrator, refer: partners-yearly-report, answers: { report-due: 2026-06-30 } }
+    then: { steps: { written: open, approval: waits, published: waits }, due: { NA-C-30: 2026-06-30 } }
+
+  starting-the-yearly-report:
+    name: A yearly report is started by the administrator, with a date for the draft
+    rules: [NA-C-30]
+    review: partners-yearly-report
+    rows:
+      - { when: { at: 2026-04-01, by: board-administrator, refer: partners-yearly-report, without: report-due }, then: { marked: { note: [NA-C-30] } } }
+      - { when: { at: 2026-04-01, by: housing, refer: partners-yearly-report }, then: { refused: [NA-C-30] } }
+
+  yearly-report-written:
+    name: The yearly report is attached and sent for approval before it is published
+    rules: [NA-C-30]
+    from: yearly-report-started
+    rows:
+      - { when: { do: written }, then: { marked: { note: none }, steps: { written: met, approval: open, published: waits } } }
+      - { when: { do: written, without: period-report }, then: { refused: [NA-C-30] } }
+      - { when: { do: published }, then: { refused: [NA-C-30] } }
+
+  yearly-report-approved:
+    name: The Board approves the yearly report or sends it back for changes
+    rules: [NA-C-30]
+    from: yearly-report-started
+    given: [{ do: written }]
+    rows:
+      - { when: { decide: approval, option: approved, present: [safeguarding-board/members] }, then: { steps: { approval: met, published: open } } }
+      - { when: { decide: approval, option: amend, present: [safeguarding-board/members] }, then: { steps: { written: open, published: waits } } }
+      - { when: { decide: approval, option: approved, by: board-chair }, then: { refused: [NA-C-30] } }
+
+  yearly-report-published:
+    name: The administrator publishes the approved yearly report
+    rules: [NA-C-30]
+    from: yearly-report-started
+    given: [{ reach: published }]
+    when: { by: board-administrator, do: published }
+    then: { steps: { published: met } }
+
   decision-audit-is-answered:
     name: The report of an audit of decisions waits for an answer once it is submitted
     rules: [ST-Q-01]
@@ -720,6 +1093,23 @@ examples:
     when: { by: board-chair, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
 
+  board-answers-the-audit:
+    name: The Board answers each recommendation of an audit of decisions, or notes the report
+    rules: [ST-Q-01]
+    from: decision-audit-is-answered
+    rows:
+      - { when: { decide: audit-answered, option: answered, present: [safeguarding-board/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, present: [safeguarding-board/members] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, by: board-chair }, then: { refused: [ST-Q-01] } }
+
+  who-audits-decisions:
+    name: The Independent Chair starts an audit of decisions and keeps the scrutiny work diary
+    rules: [ST-Q-01]
+    rows:
+      - { when: { at: 2026-03-02, by: housing, refer: decision-audit }, then: { refused: [ST-Q-01] } }
+      - { when: { at: 2026-03-02, by: board-chair, refer: scrutiny-work-diary } }
+      - { when: { at: 2026-03-02, by: housing, refer: scrutiny-work-diary }, then: { refused: [ST-Q-01] } }
+
   audit-for-good-outcomes:
     name: An audit of several cases says why they were chosen
     rules: [ST-T-01]
@@ -727,3 +1117,96 @@ examples:
     rows:
       - { when: { at: 2026-03-02, refer: multi-agency-audit, answers: { chosen-for: good-outcomes } }, then: { steps: { sent: open, returns: waits } } }
       - { when: { at: 2026-03-02, refer: multi-agency-audit, without: chosen-for }, then: { refused: [ST-T-01] } }
+
+  starting-an-audit:
+    name: The Performance and Development Manager starts an audit with its reason, scope, period and deadline
+    rules: [ST-T-01]
+    review: multi-agency-audit
+    rows:
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, answers: { chosen-for: concerns } } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, answers: { chosen-for: sample } } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: scope }, then: { refused: [ST-T-01] } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: timescale }, then: { refused: [ST-T-01] } }
+      - { when: { at: 2026-03-02, refer: multi-agency-audit, without: deadline }, then: { refused: [ST-T-01] } }
+      - { when: { at: 2026-03-02, by: housing, refer: multi-agency-audit }, then: { refused: [ST-T-01] } }
+
+  audit-sent:
+    name: Once an audit is sent, the agencies' forms are due by its deadline
+    rules: [ST-T-01]
+    review: multi-agency-audit
+    given: [{ at: 2026-03-02, refer: multi-agency-audit, answers: { deadline: 2026-04-30 } }, { involve: [housing] }]
+    when: { by: performance-manager, do: sent }
+    then: { steps: { returns: open, learning-event: open, audit-report: waits, findings-agreed: waits, plan-monitored: waits }, due: { ST-T-01: 2026-04-30 } }
+
+  audit-under-way:
+    name: Agencies return their forms, urgent concerns are followed up, and the learning event comes before the report
+    rules: [ST-T-01]
+    from: audit-sent
+    rows:
+      - { when: { by: housing, do: returns }, then: { steps: { returns: met } } }
+      - { when: { add: urgent concern }, then: { steps: { concerns: open }, due: { ST-T-01: "2026-03-02, 2026-04-30" } } }
+      - { when: { do: learning-event }, then: { steps: { learning-event: met, audit-report: open } } }
+      - { when: { do: audit-report }, then: { refused: [ST-T-01] } }
+
+  audit-report:
+    name: The audit report is attached, with its main findings
+    rules: [ST-T-01]
+    from: audit-sent
+    given: [{ do: learning-event }]
+    rows:
+      - { when: { do: audit-report }, then: { steps: { audit-report: met, findings-agreed: open } } }
+      - { when: { do: audit-report, without: audit-report-document }, then: { refused: [ST-T-01] } }
+      - { when: { do: audit-report, without: main-findings }, then: { refused: [ST-T-01] } }
+
+  audit-findings-agreed:
+    name: The Audit and Monitoring Sub Group agrees the findings and action plan, or sends the report back
+    rules: [ST-T-01]
+    from: audit-sent
+    given: [{ do: learning-event }, { do: audit-report }]
+    rows:
+      - { when: { decide: findings-agreed, option: agreed, present: [audit-and-monitoring/members] }, then: { steps: { findings-agreed: met, plan-monitored: open } } }
+      - { when: { decide: findings-agreed, option: sent-back, present: [audit-and-monitoring/members] }, then: { steps: { audit-report: open, plan-monitored: waits } } }
+      - { when: { decide: findings-agreed, option: agreed, by: performance-manager }, then: { refused: [ST-T-01] } }
+
+  who-starts-a-bulletin:
+    name: The Head of Safeguarding or a member of the panel starts a learning bulletin
+    rules: [ST-O-01]
+    review: partnership-bulletin
+    rows:
+      - { when: { at: 2026-03-02, by: head-of-safeguarding, refer: partnership-bulletin }, then: { steps: { bulletin-sent: open } } }
+      - { when: { at: 2026-03-02, by: learning-and-improvement-panel/police, refer: partnership-bulletin }, then: { steps: { bulletin-sent: open } } }
+      - { when: { at: 2026-03-02, by: housing, refer: partnership-bulletin }, then: { refused: [ST-O-01] } }
+
+  bulletin-sent:
+    name: The Head of Safeguarding sends the bulletin
+    rules: [ST-O-01]
+    review: partnership-bulletin
+    given: [{ at: 2026-03-02, by: head-of-safeguarding, refer: partnership-bulletin }]
+    rows:
+      - { when: { by: head-of-safeguarding, do: bulletin-sent }, then: { steps: { bulletin-sent: met } } }
+      - { when: { by: housing, do: bulletin-sent }, then: { refused: [ST-O-01] } }
+
+  course-recorded:
+    name: A course is recorded with its last day, and may have a date for its survey
+    rules: [ST-O-02]
+    review: multi-agency-course
+    rows:
+      - { when: { at: 2026-03-02, refer: multi-agency-course, answers: { course-held-on: 2026-02-27, survey-on: 2026-05-27 } }, then: { steps: { participants-survey: open, managers-survey: waits }, due: { ST-O-02: 2026-05-27 } } }
+      - { when: { at: 2026-03-02, refer: multi-agency-course, without: survey-on }, then: { marked: { note: none } } }
+      - { when: { at: 2026-03-02, refer: multi-agency-course, without: course-held-on }, then: { marked: { note: [ST-O-02] } } }
+      - { when: { at: 2026-03-02, by: housing, refer: multi-agency-course }, then: { refused: [ST-O-02] } }
+
+  course-surveys:
+    name: Participants are surveyed before their managers
+    rules: [ST-O-02]
+    review: multi-agency-course
+    given: [{ at: 2026-03-02, refer: multi-agency-course }]
+    rows:
+      - { when: { do: participants-survey }, then: { steps: { participants-survey: met, managers-survey: open } } }
+      - { when: { do: managers-survey }, then: { refused: [ST-O-02] } }
+
+  board-action-log:
+    name: The Board keeps a log of the actions from its meetings
+    rules: [ST-A-07]
+    review: board-action-log
+    when: { at: 2026-03-02, by: board-administrator, refer: board-action-log }
