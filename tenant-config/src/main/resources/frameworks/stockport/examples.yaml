@@ -510,6 +510,14 @@ examples:
     when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }
     then: { steps: { family-shown-report: open, family-told-date: waits, scr-published: not asked } }
 
+  scr-revised:
+    name: A version of the Serious Case Review attached after sign-off goes to the Board again
+    rules: [ST-I-06]
+    from: scr-signed-off
+    given: [{ attach: scr-report }]
+    when: { decide: scr-sign-off, option: signed-off, present: [safeguarding-board/members] }
+    then: { steps: { scr-sign-off: met } }
+
   scr-published-or-not:
     name: A Serious Case Review is published only if the Independent Chair decides that it will be
     rules: [ST-G-02, ST-P-03]
@@ -1077,6 +1085,14 @@ examples:
       - { when: { decide: approval, option: amend, present: [safeguarding-board/members] }, then: { steps: { written: open, published: waits } } }
       - { when: { decide: approval, option: approved, by: board-chair }, then: { refused: [NA-C-30] } }
 
+  yearly-report-revised:
+    name: A version of the yearly report attached after approval goes to the Board again
+    rules: [NA-C-30]
+    from: yearly-report-started
+    given: [{ do: written }, { decide: approval, option: approved, present: [safeguarding-board/members] }, { attach: period-report }]
+    when: { decide: approval, option: approved, present: [safeguarding-board/members] }
+    then: { steps: { approval: met } }
+
   yearly-report-published:
     name: The administrator publishes the approved yearly report
     rules: [NA-C-30]
@@ -1167,6 +1183,22 @@ examples:
       - { when: { decide: findings-agreed, option: agreed, present: [audit-and-monitoring/members] }, then: { steps: { findings-agreed: met, plan-monitored: open } } }
       - { when: { decide: findings-agreed, option: sent-back, present: [audit-and-monitoring/members] }, then: { steps: { audit-report: open, plan-monitored: waits } } }
       - { when: { decide: findings-agreed, option: agreed, by: performance-manager }, then: { refused: [ST-T-01] } }
+
+  audit-report-revised:
+    name: A version of the audit report attached after agreement goes to the sub group again
+    rules: [ST-T-01]
+    from: audit-sent
+    given: [{ do: learning-event }, { do: audit-report }, { decide: findings-agreed, option: agreed, present: [audit-and-monitoring/members] }, { attach: audit-report-document }]
+    when: { decide: findings-agreed, option: agreed, present: [audit-and-monitoring/members] }
+    then: { steps: { findings-agreed: met } }
+
+  concern-outlasts-the-audit:
+    name: An urgent concern must still be followed up once the audit's actions are finished
+    rules: [ST-T-01]
+    from: audit-sent
+    given: [{ add: urgent concern }, { reach: plan-monitored }, { add: completed action }]
+    when: { do: plan-monitored }
+    then: { steps: { plan-monitored: met, concerns: open } }
 
   who-starts-a-bulletin:
     name: The Head of Safeguarding or a member of the panel starts a learning bulletin
