@@ -153,6 +153,16 @@ examples:
       - { when: { at: 2026-03-25, by: county-council, refer: rapid-review } }
       - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, answers: { long-term-impairment: It is too early to say. } } }
 
+  front-sheet:
+    name: A notification can give more detail for the front sheet of the pack
+    rules: [KE-F-02]
+    review: rapid-review
+    facts: { panel-notified: yes }
+    rows:
+      - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, answers: { what-happened: A baby was admitted with unexplained fractures. } } }
+      - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, answers: { present-safety: Both children are staying with their aunt. } } }
+      - { when: { at: 2026-03-25, by: county-council, refer: rapid-review, answers: { parallel-proceedings: A police investigation is under way. } } }
+
   only-the-council-tells-the-panel:
     name: Only the local authority notifies the national Panel
     rules: [KE-F-01]
@@ -218,6 +228,18 @@ examples:
       - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { sharing-decision: "Without consent, because the police are investigating." } }, then: { marked: { note: none } } }
       - { when: { at: 2026-04-10, by: hospitals, do: agency-summaries, answer: summary }, then: { marked: { late: [KE-H-03] } } }
 
+  key-events:
+    name: An agency summary can list key events, each with a date and what happened
+    rules: [KE-L-02, KE-G-05, KE-L-11]
+    from: notified
+    given: [{ at: 2026-03-26, do: summaries-requested }, { involve: [hospitals] }]
+    rows:
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { key-events: [{ day: 2026-02-10, event: Seen in the emergency department., meaning: Admitted overnight., comment: No referral was made., subject-seen: yes, key-event: yes }] } }, then: { steps: { agency-summaries: met } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary, answers: { key-events: [{ day: 2026-02-10, event: Missed a clinic appointment. }] } }, then: { marked: { note: none } } }
+      - { name: An event needs a date, when: { by: hospitals, do: agency-summaries, answer: summary, answers: { key-events: [{ event: Missed a clinic appointment. }] } }, then: { refused: [input] } }
+      - { name: An agency that holds nothing has no summary to write, when: { by: hospitals, do: agency-summaries, answer: nothing-held, without: [basic-facts, involvement, summary-learning, summary-action, summary-recommendations, died, good-enough] }, then: { marked: { note: none } } }
+      - { name: A summary is not asked about the death forms, when: { by: hospitals, do: agency-summaries, answer: summary, without: [died, good-enough] }, then: { marked: { note: none } } }
+
   death-forms:
     name: Child death forms can replace a summary only if the child died and they are detailed enough
     rules: [KE-L-03, KE-L-04]
@@ -229,6 +251,18 @@ examples:
       - { name: The child did not die, when: { by: hospitals, do: agency-summaries, answer: death-forms }, then: { refused: [KE-L-04] } }
       - { name: The child died, facts: { died: yes }, when: { by: hospitals, do: agency-summaries, answer: death-forms }, then: { steps: { agency-summaries: met } } }
       - { name: The forms lack detail, facts: { died: yes }, when: { by: hospitals, do: agency-summaries, answer: death-forms, answers: { good-enough: no } }, then: { refused: [KE-L-03] } }
+
+  case-report:
+    name: The case report is compiled from the notification and the agency summaries
+    rules: [KE-M-06]
+    from: notified
+    given: [{ at: 2026-03-26, do: summaries-requested }, { involve: [hospitals, education] }]
+    rows:
+      - { then: { drawn: { case-report: [referral county-council] } } }
+      - { when: { by: hospitals, do: agency-summaries, answer: summary }, then: { drawn: { case-report: [referral county-council, agency-summaries hospitals] } } }
+      - { when: { do: collated, answers: { information-refused: no } }, then: { steps: { collated: met, papers-sent: open, information-dispute: not asked } } }
+      - { when: { by: hospitals, do: collated }, then: { refused: [KE-G-01] } }
+      - { when: { at: 2026-04-13, do: collated }, then: { marked: { late: [KE-H-04] } } }
 
   to-decide:
     name: The day of the meeting
@@ -284,6 +318,11 @@ examples:
       - { when: { do: papers-sent, answers: { referral-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
       - { when: { do: papers-sent, answers: { notification-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
       - { when: { do: papers-sent, answers: { returns-in-pack: no } }, then: { marked: { note: [KE-M-01] } } }
+      - { when: { do: papers-sent, without: referral-in-pack }, then: { marked: { note: [KE-M-01] } } }
+      - { when: { do: papers-sent, without: notification-in-pack }, then: { marked: { note: [KE-M-01] } } }
+      - { when: { do: papers-sent, without: returns-in-pack }, then: { marked: { note: [KE-M-01] } } }
+      - { when: { do: papers-sent }, then: { tells: { papers-sent: [Rapid Review Group] } } }
+      - { when: { by: hospitals, do: papers-sent }, then: { refused: [KE-G-01] } }
 
   papers-at-the-meeting:
     name: Papers can be tabled at the meeting, and an outstanding return does not delay the decision
@@ -344,6 +383,13 @@ examples:
     from: to-decide
     when: { decide: decision, option: lcspr, present: { director-integrated: remote, detective-superintendent: remote, designated-nurse: remote } }
     then: { marked: { note: [KE-D-02, KE-J-01] } }
+
+  meeting-in-person:
+    name: A meeting held in person needs no reason
+    rules: [KE-D-02]
+    from: to-decide
+    rows:
+      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { marked: { note: [KE-J-01] } } }
 
   minutes-owed:
     name: The minutes are owed once the group has decided
@@ -415,6 +461,15 @@ examples:
     when: { do: formal-action, answers: { action-kind: legal-action } }
     then: { steps: { formal-action: met } }
 
+  formal-action:
+    name: Formal action is for the safeguarding partners, and need not be legal action
+    rules: [KE-J-02, KE-J-03]
+    from: information-refused
+    given: [{ decide: information-dispute, option: not-resolved, present: [director-integrated, detective-superintendent, designated-nurse] }]
+    rows:
+      - { when: { by: kent-police, do: formal-action, answers: { action-kind: other } }, then: { steps: { formal-action: met } } }
+      - { when: { by: hospitals, do: formal-action }, then: { refused: [KE-J-02] } }
+
   criteria-met-without-a-review:
     name: The group may decide against a review although the criteria are met
     rules: [KE-E-08]
@@ -442,6 +497,10 @@ examples:
       - { then: { steps: { board-informed: met, panel-responded: open }, tells: { panel-responded: [Executive Board] } } }
       - { when: { do: panel-responded, answers: { panel-response: disagrees, panel-feedback: Say more about the father. } }, then: { steps: { panel-responded: met }, marked: { note: none } } }
       - { when: { do: panel-responded, without: panel-feedback }, then: { marked: { note: [KE-Q-02] } } }
+      - { when: { do: panel-responded, without: panel-response }, then: { marked: { note: [KE-Q-02] } } }
+      - { when: { do: panel-responded, answers: { panel-response: agrees } }, then: { steps: { panel-responded: met } } }
+      - { when: { do: panel-responded, answers: { panel-response: more-information } }, then: { steps: { panel-responded: met } } }
+      - { when: { by: hospitals, do: panel-responded }, then: { refused: [KE-Q-02] } }
 
   no-information-dispute:
     name: A dispute cannot be raised before information is requested, or if it was provided
@@ -463,6 +522,7 @@ examples:
       - { when: { do: outcome-to-panel }, then: { steps: { outcome-to-panel: met }, tells: { outcome-to-panel: [Child Safeguarding Practice Review Panel] } } }
       - { when: { at: 2026-04-17, do: outcome-to-panel }, then: { marked: { late: [KE-H-07] } } }
       - { when: { do: outcome-to-panel, answers: { covering-letter: no } }, then: { marked: { note: [KE-K-01] } } }
+      - { when: { do: outcome-to-panel, without: covering-letter }, then: { marked: { note: [KE-K-01] } } }
 
   not-sent-before-decided:
     name: Nothing is sent to the national Panel before the group has decided
@@ -514,6 +574,16 @@ examples:
       - { when: { at: 2026-03-25, by: icb, refer: practice-review, without: why-criteria }, then: { refused: [KE-E-10] } }
       - { facts: { panel-notified: yes }, when: { at: 2026-03-25, by: icb, refer: practice-review }, then: { refused: [KE-I-08] } }
 
+  practice-review-front-sheet:
+    name: A referral to the Practice Review Group can give more detail for the front sheet of the pack
+    rules: [KE-E-10, KE-E-03]
+    review: practice-review
+    facts: { panel-notified: no }
+    rows:
+      - { when: { at: 2026-03-25, by: icb, refer: practice-review, answers: { long-term-impairment: It is too early to say. } } }
+      - { when: { at: 2026-03-25, by: icb, refer: practice-review, answers: { present-safety: Both children are staying with their aunt. } } }
+      - { when: { at: 2026-03-25, by: icb, refer: practice-review, answers: { parallel-proceedings: A police investigation is under way. } } }
+
   below-notification-referred:
     name: A health partner believes that the criteria are met
     review: practice-review
@@ -564,6 +634,7 @@ examples:
       - { when: { do: reviewer-commissioned, answer: conflict }, then: { steps: { reviewer-commissioned: met } } }
       - { when: { do: reviewer-commissioned, answer: conflict, without: despite-conflict }, then: { refused: [KE-B-04] } }
       - { when: { do: reviewer-commissioned, by: partnership-manager }, then: { refused: [KE-B-04] } }
+      - { when: { do: reviewer-commissioned, answer: no-conflict, without: despite-conflict }, then: { steps: { reviewer-commissioned: met } } }
 
   practice-review-report:
     name: For a Practice Review Group case, the report must include the improvements and the underlying reasons
@@ -595,6 +666,14 @@ examples:
     given: [{ decide: decision, option: lcspr, present: [practice-review-group/health] }]
     then: { steps: { rationale-shared: open }, tells: { rationale-shared: [the partners concerned, the family] } }
 
+  practice-review-promise:
+    name: A promise to the family is still owed once the case has ended
+    rules: [KE-S-02]
+    from: below-notification-referred
+    given: [{ add: promise }, { decide: decision, option: none, present: [practice-review-group/health] }]
+    rows:
+      - { when: { do: rationale-shared }, then: { steps: { rationale-shared: met, family-promises: open } } }
+
   who-is-told-afterwards:
     name: Who is notified once the group has decided
     rules: [KE-K-02, KE-K-04, KE-I-06, KE-A-03]
@@ -606,6 +685,26 @@ examples:
         board-informed: [Executive Board]
         others-informed: [the agencies involved, the agency that referred]
         rationale-shared: [the partners concerned, the family]
+
+  nobody-told-before-the-decision:
+    name: Nobody is told of an outcome before the group has decided
+    rules: [KE-K-02, KE-K-04, KE-I-06, KE-Q-02]
+    from: to-decide
+    rows:
+      - { then: { steps: { board-informed: waits, others-informed: waits, rationale-shared: waits, panel-responded: waits } } }
+
+  team-passes-on-the-outcome:
+    name: The Partnership Team passes on the outcome and has the minutes confirmed
+    rules: [KE-K-02, KE-K-04, KE-I-06, KE-D-03]
+    from: outcome-due
+    rows:
+      - { when: { do: others-informed }, then: { steps: { others-informed: met, panel-responded: waits } } }
+      - { when: { do: rationale-shared }, then: { steps: { rationale-shared: met } } }
+      - { when: { do: minutes-confirmed }, then: { steps: { minutes-confirmed: met } } }
+      - { when: { by: hospitals, do: others-informed }, then: { refused: [KE-K-02] } }
+      - { when: { by: hospitals, do: board-informed }, then: { refused: [KE-K-04] } }
+      - { when: { by: hospitals, do: rationale-shared }, then: { refused: [KE-I-06] } }
+      - { when: { by: hospitals, do: minutes-confirmed }, then: { refused: [KE-D-03] } }
 
   recommended-quorum:
     name: The recommended quorum is one member from each partner, in person or online
@@ -639,6 +738,19 @@ examples:
       - { when: { do: reviewer-commissioned, answer: conflict, without: despite-conflict }, then: { refused: [KE-B-04] } }
       - { when: { do: reviewer-commissioned, answer: no-conflict, without: despite-conflict }, then: { steps: { reviewer-commissioned: met } } }
       - { when: { do: reviewer-commissioned, by: partnership-manager }, then: { refused: [KE-B-04] } }
+
+  officers-act-for-their-agencies:
+    name: The members of the Rapid Review Group act for their own agencies as safeguarding partners
+    rules: [KE-A-01, KE-R-01]
+    from: notified
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }]
+    rows:
+      - { when: { by: director-integrated, do: reviewer-commissioned }, then: { steps: { reviewer-commissioned: met } } }
+      - { when: { by: detective-superintendent, do: reviewer-commissioned }, then: { steps: { reviewer-commissioned: met } } }
+      - { when: { by: detective-chief-inspector, do: reviewer-commissioned }, then: { steps: { reviewer-commissioned: met } } }
+      - { when: { by: designated-doctor, do: reviewer-commissioned }, then: { steps: { reviewer-commissioned: met } } }
+      - { when: { by: designated-nurse, do: reviewer-commissioned }, then: { steps: { reviewer-commissioned: met } } }
+      - { when: { by: hospitals, do: reviewer-commissioned }, then: { refused: [KE-B-04] } }
 
   alternative-review-is-overseen:
     name: The group also commissions and oversees an alternative learning review
@@ -694,6 +806,84 @@ examples:
     rows:
       - { when: { at: 2026-08-03, fulfil: { scrutiny: 2026-03-16 } }, then: { duties: { scrutiny: by 2026-09-16 } } }
       - { when: { at: 2026-09-17, fulfil: { scrutiny: 2026-03-16 } }, then: { duties: { scrutiny: overdue 2026-09-16 } } }
+
+  yearly-report-opened:
+    name: The Partnership Team starts the yearly report and sets a date for the draft
+    rules: [NA-C-30]
+    review: partners-yearly-report
+    rows:
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: partners-yearly-report, answers: { report-due: 2026-06-30 } }, then: { steps: { written: open, approval: waits, published: waits }, due: { NA-C-30: 2026-06-30 } } }
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: partners-yearly-report, without: report-due }, then: { marked: { note: [NA-C-30] } } }
+      - { when: { at: 2026-03-02, by: hospitals, refer: partners-yearly-report }, then: { refused: [NA-C-30] } }
+
+  yearly-report-written:
+    name: The yearly report is attached and sent for approval
+    rules: [NA-C-30]
+    review: partners-yearly-report
+    given: [{ at: 2026-03-02, by: partnership-manager, refer: partners-yearly-report, answers: { report-due: 2026-06-30 } }]
+    rows:
+      - { when: { do: written }, then: { steps: { written: met, approval: open, published: waits } } }
+      - { when: { do: written, without: period-report }, then: { refused: [NA-C-30] } }
+      - { when: { by: hospitals, do: written }, then: { refused: [NA-C-30] } }
+      - { when: { at: 2026-07-01, do: written }, then: { marked: { late: [NA-C-30] } } }
+
+  yearly-report-approved:
+    name: The yearly report is approved or sent back for changes
+    rules: [NA-C-30]
+    review: partners-yearly-report
+    given: [{ at: 2026-03-02, by: partnership-manager, refer: partners-yearly-report, answers: { report-due: 2026-06-30 } }, { do: written }]
+    rows:
+      - { when: { by: board-chair, decide: approval, option: approved }, then: { steps: { approval: met, published: open } } }
+      - { when: { by: board-chair, decide: approval, option: amend }, then: { steps: { written: open, approval: waits, published: waits } } }
+      - { when: { by: hospitals, decide: approval, option: approved }, then: { refused: [NA-C-30] } }
+      - { when: { do: published }, then: { refused: [NA-C-30] } }
+
+  yearly-report-published:
+    name: The Partnership Team publishes the approved yearly report
+    rules: [NA-C-30]
+    review: partners-yearly-report
+    given: [{ at: 2026-03-02, by: partnership-manager, refer: partners-yearly-report, answers: { report-due: 2026-06-30 } }, { reach: published }]
+    rows:
+      - { when: { do: published }, then: { steps: { published: met } } }
+      - { when: { by: hospitals, do: published }, then: { refused: [NA-C-30] } }
+
+  bulletin-opened:
+    name: The Partnership Team or the Practice Review Group starts a learning bulletin
+    rules: [KE-O-02]
+    review: partnership-bulletin
+    rows:
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: partnership-bulletin }, then: { steps: { bulletin-sent: open } } }
+      - { when: { at: 2026-03-02, by: practice-review-group/health, refer: partnership-bulletin }, then: { steps: { bulletin-sent: open } } }
+      - { when: { at: 2026-03-02, by: hospitals, refer: partnership-bulletin }, then: { refused: [KE-O-02] } }
+
+  bulletin-sent:
+    name: The Partnership Team sends the bulletin
+    rules: [KE-O-02]
+    review: partnership-bulletin
+    given: [{ at: 2026-03-02, by: partnership-manager, refer: partnership-bulletin }]
+    rows:
+      - { when: { do: bulletin-sent }, then: { steps: { bulletin-sent: met } } }
+      - { when: { by: hospitals, do: bulletin-sent }, then: { refused: [KE-O-02] } }
+
+  course-recorded:
+    name: A course is recorded with its last day, and can have a date for its survey
+    rules: [KE-O-02, KE-O-03]
+    review: multi-agency-course
+    rows:
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: multi-agency-course }, then: { steps: { participants-survey: open, managers-survey: waits } } }
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: multi-agency-course, answers: { course-held-on: 2026-02-27, survey-on: 2026-05-27 } }, then: { due: { KE-O-03: 2026-05-27 } } }
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: multi-agency-course, without: course-held-on }, then: { marked: { note: [KE-O-03] } } }
+      - { when: { at: 2026-03-02, by: hospitals, refer: multi-agency-course }, then: { refused: [KE-O-02] } }
+
+  course-surveyed:
+    name: The participants are surveyed before their managers
+    rules: [KE-O-03]
+    review: multi-agency-course
+    given: [{ at: 2026-03-02, by: partnership-manager, refer: multi-agency-course }]
+    rows:
+      - { when: { do: participants-survey }, then: { steps: { participants-survey: met, managers-survey: open } } }
+      - { when: { do: managers-survey }, then: { refused: [KE-O-03] } }
+      - { when: { by: hospitals, do: participants-survey }, then: { refused: [KE-O-03] } }
 
 # Who sees what
 
@@ -795,6 +985,7 @@ examples:
     rows:
       - { when: { by: hospitals, do: inspectorates-told, answer: told }, then: { steps: { inspectorates-told: open } } }
       - { when: { by: hospitals, do: inspectorates-told, answer: not-needed }, then: { steps: { inspectorates-told: open } } }
+      - { when: { by: hospitals, do: inspectorates-told, answer: told, answers: { inspectorate: Care Quality Commission } }, then: { marked: { note: none } } }
 
   no-inspectorate-before-the-outcome:
     name: Inspectorates cannot be notified before there is an outcome
@@ -829,6 +1020,66 @@ examples:
       - { when: { do: reviewer-commissioned, without: tells-findings }, then: { refused: [KE-M-05] } }
       - { when: { do: reviewer-commissioned, answers: { knows-research: no } } }
 
+  review-begins:
+    name: Work on a review begins only if the group decides to hold one
+    rules: [KE-B-04, KE-G-11, KE-I-07, KE-S-01, KE-S-02, KE-S-03]
+    from: to-decide
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { then: { steps: { reviewer-commissioned: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits, method-agreed: waits, terms-drafted: waits } } }
+      - { when: { decide: decision, option: lcspr, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
+      - { when: { decide: decision, option: alternative, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
+      - { when: { decide: decision, option: none, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { reviewer-commissioned: not asked, family-told: not asked, family-invited: not asked, family-contributed: not asked, practitioners-invited: not asked, practitioners-contributed: not asked, method-agreed: not asked, terms-drafted: not asked } } }
+
+  people-take-part:
+    name: The Partnership Team involves the family and the practitioners
+    rules: [KE-S-01, KE-S-02, KE-S-03, KE-S-05]
+    from: notified
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }, { add: [family member, practitioner] }]
+    rows:
+      - { when: { do: family-told }, then: { steps: { family-told: met } } }
+      - { when: { by: hospitals, do: family-told }, then: { refused: [KE-S-02] } }
+      - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
+      - { when: { by: hospitals, do: family-invited }, then: { refused: [KE-S-01] } }
+      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
+      - { when: { by: hospitals, do: family-contributed }, then: { refused: [KE-S-02] } }
+      - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
+      - { when: { by: hospitals, do: practitioners-invited }, then: { refused: [KE-S-03] } }
+      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
+      - { when: { by: hospitals, do: practitioners-contributed }, then: { refused: [KE-S-03] } }
+
+  terms-of-reference:
+    name: The Partnership Team drafts the terms of reference before it requests management reviews
+    rules: [KE-G-11]
+    from: notified
+    given: [{ at: 2026-04-20, reach: terms-drafted }]
+    rows:
+      - { then: { steps: { imrs-asked: waits, imrs-returned: waits, review-supervised: waits, childs-account: waits, draft-report: waits, report-sign-off: waits } } }
+      - { when: { do: terms-drafted }, then: { steps: { terms-drafted: met, imrs-asked: open, imrs-returned: waits } } }
+      - { when: { do: terms-drafted, without: review-terms }, then: { refused: [KE-G-11] } }
+      - { when: { by: hospitals, do: terms-drafted }, then: { refused: [KE-G-11] } }
+      - { when: { do: imrs-asked }, then: { refused: [KE-G-11] } }
+
+  management-reviews-requested:
+    name: A request for management reviews can record its lawful basis
+    rules: [KE-G-11, KE-L-10]
+    from: notified
+    given: [{ at: 2026-04-20, involve: [hospitals] }, { reach: imrs-asked }]
+    rows:
+      - { when: { do: imrs-asked, answers: { lawful-basis: Section 16H of the Children Act 2004. } }, then: { steps: { imrs-asked: met, imrs-returned: open } } }
+      - { when: { by: hospitals, do: imrs-asked }, then: { refused: [KE-G-11] } }
+      - { when: { comment on: review-terms } }
+
+  management-reviews:
+    name: Each agency attaches its management review or says that it has nothing to add
+    rules: [KE-G-11]
+    from: notified
+    given: [{ at: 2026-04-20, involve: [hospitals] }, { reach: imrs-returned }]
+    rows:
+      - { when: { by: hospitals, do: imrs-returned, answer: review }, then: { steps: { imrs-returned: met } } }
+      - { when: { by: hospitals, do: imrs-returned, answer: review, without: management-review }, then: { refused: [KE-G-11] } }
+      - { when: { by: hospitals, do: imrs-returned, answer: nothing-further, without: management-review }, then: { steps: { imrs-returned: met } } }
+
   asked-in-writing:
     name: The partners supervise the review and put any requests to the reviewer in writing
     rules: [KE-G-11, KE-L-12]
@@ -840,6 +1091,48 @@ examples:
       - { when: { do: review-supervised, answer: asked, without: asked-in-writing }, then: { refused: [KE-L-12] } }
       - { when: { do: review-supervised, answer: not-asked, without: asked-in-writing }, then: { steps: { review-supervised: met } } }
       - { when: { by: partnership-manager, do: review-supervised, answer: asked }, then: { refused: [KE-G-11] } }
+
+  draft-report:
+    name: The reviewer writes the draft report, which only those overseeing the review can read
+    rules: [KE-G-12, KE-S-04]
+    from: notified
+    given: [{ at: 2026-08-03, reach: draft-report }]
+    rows:
+      - { then: { steps: { draft-report: open, childs-account: open, review-supervised: open, report-sign-off: waits } } }
+      - { when: { by: independent-reviewer, do: draft-report }, then: { steps: { draft-report: met, report-sign-off: open, final-report: waits } } }
+      - { when: { do: draft-report, without: review-report }, then: { refused: [KE-G-12] } }
+      - { when: { by: hospitals, do: draft-report }, then: { refused: [KE-G-12] } }
+      - { when: { do: draft-report }, then: { drafts: [rapid-review-drafts], drawn: { rapid-review-drafts: [draft-report] } } }
+      - { when: { do: draft-report }, then: { sees: { rapid-review-drafts: [director-integrated, designated-nurse, partnership-manager, kent-police, independent-reviewer, not hospitals, not board-chair] } } }
+      - { when: { by: independent-reviewer, do: childs-account }, then: { steps: { childs-account: met } } }
+      - { when: { do: childs-account, without: childs-experience }, then: { refused: [KE-S-04] } }
+      - { when: { by: hospitals, do: childs-account }, then: { refused: [KE-S-04] } }
+
+  report-sign-off:
+    name: The group signs off the report or says what needs to change
+    rules: [KE-G-12]
+    from: notified
+    given: [{ at: 2026-08-03, reach: report-sign-off }]
+    rows:
+      - { then: { options: { report-sign-off: [signed-off, sent-back] } } }
+      - { when: { comment on: review-report } }
+      - { when: { decide: report-sign-off, option: signed-off, present: [director-integrated, detective-superintendent, designated-nurse], without: changes-needed }, then: { steps: { report-sign-off: met, final-report: open, method-agreed: not asked } } }
+      - { when: { decide: report-sign-off, option: sent-back, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { draft-report: open, report-sign-off: waits, final-report: waits } } }
+      - { when: { decide: report-sign-off, option: sent-back, present: [director-integrated, detective-superintendent, designated-nurse], without: changes-needed }, then: { refused: [KE-G-12] } }
+      - { when: { decide: report-sign-off, option: signed-off, by: independent-reviewer }, then: { refused: [KE-G-12] } }
+      - { when: { do: final-report }, then: { refused: [KE-G-12] } }
+
+  report-completed:
+    name: The final report reflects the child's perspective, and later work waits for it
+    rules: [KE-G-12, KE-S-04, KE-E-14]
+    from: notified
+    given: [{ at: 2026-09-01, involve: [hospitals] }, { reach: final-report }, { add: [family member, practitioner] }]
+    rows:
+      - { then: { steps: { recommendations-made: waits, staff-briefed: waits, family-shown-report: waits, publication: waits } } }
+      - { when: { do: final-report, without: childs-perspective }, then: { marked: { note: [KE-S-04] } } }
+      - { when: { by: hospitals, do: final-report }, then: { refused: [KE-G-12] } }
+      - { when: { do: final-report }, then: { steps: { errors-passed-on: not asked, family-shown-report: open, family-told-date: waits, practitioners-prepared: waits } } }
+      - { when: { do: final-report, answers: { errors-found: yes } }, then: { steps: { errors-passed-on: open } } }
 
   report-finished:
     name: The report is finished
@@ -875,6 +1168,16 @@ examples:
       - { when: { do: action-plans, answers: { every-recommendation: no } }, then: { refused: [KE-N-03] } }
       - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
 
+  progress-every-three-months:
+    name: Progress on the action plans is reported every three months
+    rules: [KE-N-02, KE-N-04]
+    from: report-finished
+    given: [{ do: recommendations-made }, { at: 2026-09-10, do: action-plans }]
+    rows:
+      - { then: { due: { KE-N-04: 2026-12-10 } } }
+      - { when: { at: 2026-12-10, do: progress-reported }, then: { marked: { late: none } } }
+      - { when: { by: hospitals, do: progress-reported }, then: { refused: [KE-N-04] } }
+
   published-unless:
     name: The report is published, or the partners record why not and which improvements will be published
     rules: [KE-K-05, KE-P-01, KE-P-02, KE-P-05, KE-G-10, KE-P-07]
@@ -888,6 +1191,30 @@ examples:
       - { when: { decide: publication, option: report, by: board-chair }, then: { refused: [KE-P-01] } }
       - { when: { do: published }, then: { refused: [KE-P-03] } }
       - { when: { do: publication-told }, then: { refused: [KE-K-05] } }
+
+  publication-disagreement:
+    name: The Chair of the Executive Board resolves a disagreement about publication
+    rules: [KE-J-01, KE-P-01]
+    from: report-finished
+    given: [{ disagree: publication }]
+    rows:
+      - { when: { settle: publication, option: report, by: board-chair }, then: { steps: { publication: met, published: open } } }
+      - { when: { settle: publication, option: report, by: director-integrated }, then: { refused: [KE-J-01] } }
+
+  before-publication:
+    name: The family and the practitioners are prepared for publication, and the national Panel is told
+    rules: [KE-S-02, KE-P-05, KE-K-05, KE-P-07]
+    from: report-finished
+    given: [{ add: [family member, practitioner] }, { decide: publication, option: report, present: [director-integrated, detective-superintendent, designated-nurse] }]
+    rows:
+      - { when: { do: family-shown-report }, then: { steps: { family-shown-report: met } } }
+      - { when: { by: hospitals, do: family-shown-report }, then: { refused: [KE-S-02] } }
+      - { when: { do: family-told-date }, then: { steps: { family-told-date: met } } }
+      - { when: { by: hospitals, do: family-told-date }, then: { refused: [KE-S-02] } }
+      - { when: { do: practitioners-prepared }, then: { steps: { practitioners-prepared: met } } }
+      - { when: { by: hospitals, do: practitioners-prepared }, then: { refused: [KE-P-05] } }
+      - { when: { do: publication-told }, then: { steps: { publication-told: met } } }
+      - { when: { by: hospitals, do: publication-told }, then: { refused: [KE-K-05] } }
 
   what-is-published:
     name: The published report names the reviewer, harms no one and is available for a year
@@ -904,6 +1231,25 @@ examples:
       - { name: A year to the day, when: { do: published, answers: { can-be-read-until: 2027-09-01 } } }
       - { name: Less than a year, when: { do: published, answers: { can-be-read-until: 2027-08-30 } }, then: { refused: [KE-P-04] } }
 
+  published-in-six-months:
+    name: A practice review is published within 6 months of the decision to hold it
+    rules: [NA-C-24]
+    from: notified
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }, { at: 2026-09-01, reach: published }]
+    rows:
+      - { then: { due: { NA-C-24: 2026-10-20 } } }
+      - { when: { at: 2026-10-20, do: published }, then: { marked: { late: none }, drafts: none } }
+      - { when: { at: 2026-10-21, do: published }, then: { marked: { late: [NA-C-24] } } }
+      - { when: { by: hospitals, do: published }, then: { refused: [KE-P-03] } }
+
+  alternative-review-published:
+    name: An alternative learning review is published without the 6-month limit
+    rules: [NA-C-24, KE-P-01]
+    from: notified
+    given: [{ at: 2026-04-20, reach: published, taking: { decision: alternative } }]
+    rows:
+      - { when: { at: 2026-12-01, do: published }, then: { steps: { published: met }, marked: { late: none } } }
+
 # After a practice review of the Practice Review Group
 
   practice-review-six-points-about-a-reviewer:
@@ -919,6 +1265,77 @@ examples:
       - { when: { do: reviewer-commissioned, without: tells-findings }, then: { refused: [KE-M-05] } }
       - { when: { do: reviewer-commissioned, answers: { knows-research: no } } }
 
+  practice-review-review-begins:
+    name: For a Practice Review Group case, work on a review begins only if the group decides to hold one
+    rules: [KE-B-04, KE-G-11, KE-I-07, KE-S-01, KE-S-02, KE-S-03]
+    from: below-notification-referred
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { then: { steps: { reviewer-commissioned: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits, method-agreed: waits, terms-drafted: waits } } }
+      - { when: { decide: decision, option: lcspr, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
+      - { when: { decide: decision, option: alternative, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open, method-agreed: open, terms-drafted: open } } }
+      - { when: { decide: decision, option: none, present: [practice-review-group/health] }, then: { steps: { reviewer-commissioned: not asked, family-told: not asked, family-invited: not asked, family-contributed: not asked, practitioners-invited: not asked, practitioners-contributed: not asked, method-agreed: not asked, terms-drafted: not asked } } }
+
+  practice-review-method-agreed:
+    name: For a Practice Review Group case, the group records the method and why it suits the case
+    rules: [KE-G-07, KE-G-08, KE-I-07]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, reach: method-agreed }]
+    rows:
+      - { when: { do: method-agreed }, then: { steps: { method-agreed: met } } }
+      - { when: { by: hospitals, do: method-agreed }, then: { refused: [KE-I-07] } }
+      - { when: { do: method-agreed, without: review-method }, then: { refused: [KE-G-07] } }
+      - { when: { do: method-agreed, without: method-reach }, then: { marked: { note: [KE-G-08] } } }
+
+  practice-review-people-take-part:
+    name: For a Practice Review Group case, the Partnership Team involves the family and the practitioners
+    rules: [KE-S-01, KE-S-02, KE-S-03, KE-S-05]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }, { add: [family member, practitioner] }]
+    rows:
+      - { when: { do: family-told }, then: { steps: { family-told: met } } }
+      - { when: { by: hospitals, do: family-told }, then: { refused: [KE-S-02] } }
+      - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
+      - { when: { by: hospitals, do: family-invited }, then: { refused: [KE-S-01] } }
+      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
+      - { when: { by: hospitals, do: family-contributed }, then: { refused: [KE-S-02] } }
+      - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
+      - { when: { by: hospitals, do: practitioners-invited }, then: { refused: [KE-S-03] } }
+      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
+      - { when: { by: hospitals, do: practitioners-contributed }, then: { refused: [KE-S-03] } }
+
+  practice-review-terms-of-reference:
+    name: For a Practice Review Group case, the Partnership Team drafts the terms of reference before it requests management reviews
+    rules: [KE-G-11]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, reach: terms-drafted }]
+    rows:
+      - { then: { steps: { imrs-asked: waits, imrs-returned: waits, review-supervised: waits, childs-account: waits, draft-report: waits, report-sign-off: waits } } }
+      - { when: { do: terms-drafted }, then: { steps: { terms-drafted: met, imrs-asked: open, imrs-returned: waits } } }
+      - { when: { do: terms-drafted, without: review-terms }, then: { refused: [KE-G-11] } }
+      - { when: { by: hospitals, do: terms-drafted }, then: { refused: [KE-G-11] } }
+      - { when: { do: imrs-asked }, then: { refused: [KE-G-11] } }
+
+  practice-review-management-reviews-requested:
+    name: For a Practice Review Group case, a request for management reviews can record its lawful basis
+    rules: [KE-G-11, KE-L-10]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, involve: [hospitals] }, { reach: imrs-asked }]
+    rows:
+      - { when: { do: imrs-asked, answers: { lawful-basis: Section 16H of the Children Act 2004. } }, then: { steps: { imrs-asked: met, imrs-returned: open } } }
+      - { when: { by: hospitals, do: imrs-asked }, then: { refused: [KE-G-11] } }
+      - { when: { comment on: review-terms } }
+
+  practice-review-management-reviews:
+    name: For a Practice Review Group case, each agency attaches its management review or says that it has nothing to add
+    rules: [KE-G-11]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, involve: [hospitals] }, { reach: imrs-returned }]
+    rows:
+      - { when: { by: hospitals, do: imrs-returned, answer: review }, then: { steps: { imrs-returned: met } } }
+      - { when: { by: hospitals, do: imrs-returned, answer: review, without: management-review }, then: { refused: [KE-G-11] } }
+      - { when: { by: hospitals, do: imrs-returned, answer: nothing-further, without: management-review }, then: { steps: { imrs-returned: met } } }
+
   practice-review-asked-in-writing:
     name: The partners supervise the review and put any requests to the reviewer in writing
     rules: [KE-G-11, KE-L-12]
@@ -930,6 +1347,48 @@ examples:
       - { when: { do: review-supervised, answer: asked, without: asked-in-writing }, then: { refused: [KE-L-12] } }
       - { when: { do: review-supervised, answer: not-asked, without: asked-in-writing }, then: { steps: { review-supervised: met } } }
       - { when: { by: partnership-manager, do: review-supervised, answer: asked }, then: { refused: [KE-G-11] } }
+
+  practice-review-draft-report:
+    name: For a Practice Review Group case, the reviewer writes the draft report, which only those overseeing the review can read
+    rules: [KE-G-12, KE-S-04]
+    from: below-notification-referred
+    given: [{ at: 2026-08-03, reach: draft-report }]
+    rows:
+      - { then: { steps: { draft-report: open, childs-account: open, review-supervised: open, report-sign-off: waits } } }
+      - { when: { by: independent-reviewer, do: draft-report }, then: { steps: { draft-report: met, report-sign-off: open, final-report: waits } } }
+      - { when: { do: draft-report, without: review-report }, then: { refused: [KE-G-12] } }
+      - { when: { by: hospitals, do: draft-report }, then: { refused: [KE-G-12] } }
+      - { when: { do: draft-report }, then: { drafts: [practice-review-drafts], drawn: { practice-review-drafts: [draft-report] } } }
+      - { when: { do: draft-report }, then: { sees: { practice-review-drafts: [practice-review-group/lay-member, practice-review-group/agencies, partnership-manager, kent-police, independent-reviewer, not hospitals, not board-chair] } } }
+      - { when: { by: independent-reviewer, do: childs-account }, then: { steps: { childs-account: met } } }
+      - { when: { do: childs-account, without: childs-experience }, then: { refused: [KE-S-04] } }
+      - { when: { by: hospitals, do: childs-account }, then: { refused: [KE-S-04] } }
+
+  practice-review-report-sign-off:
+    name: For a Practice Review Group case, the group signs off the report or says what needs to change
+    rules: [KE-G-12]
+    from: below-notification-referred
+    given: [{ at: 2026-08-03, reach: report-sign-off }]
+    rows:
+      - { then: { options: { report-sign-off: [signed-off, sent-back] } } }
+      - { when: { comment on: review-report } }
+      - { when: { decide: report-sign-off, option: signed-off, present: [practice-review-group/health], without: changes-needed }, then: { steps: { report-sign-off: met, final-report: open, method-agreed: not asked } } }
+      - { when: { decide: report-sign-off, option: sent-back, present: [practice-review-group/health] }, then: { steps: { draft-report: open, report-sign-off: waits, final-report: waits } } }
+      - { when: { decide: report-sign-off, option: sent-back, present: [practice-review-group/health], without: changes-needed }, then: { refused: [KE-G-12] } }
+      - { when: { decide: report-sign-off, option: signed-off, by: independent-reviewer }, then: { refused: [KE-G-12] } }
+      - { when: { do: final-report }, then: { refused: [KE-G-12] } }
+
+  practice-review-report-completed:
+    name: For a Practice Review Group case, the final report reflects the child's perspective, and later work waits for it
+    rules: [KE-G-12, KE-S-04, KE-E-14]
+    from: below-notification-referred
+    given: [{ at: 2026-09-01, involve: [hospitals] }, { reach: final-report }, { add: [family member, practitioner] }]
+    rows:
+      - { then: { steps: { recommendations-made: waits, staff-briefed: waits, family-shown-report: waits, publication: waits } } }
+      - { when: { do: final-report, without: childs-perspective }, then: { marked: { note: [KE-S-04] } } }
+      - { when: { by: hospitals, do: final-report }, then: { refused: [KE-G-12] } }
+      - { when: { do: final-report }, then: { steps: { errors-passed-on: not asked, family-shown-report: open, family-told-date: waits, practitioners-prepared: waits } } }
+      - { when: { do: final-report, answers: { errors-found: yes } }, then: { steps: { errors-passed-on: open } } }
 
   practice-review-report-finished:
     name: The report is finished
@@ -964,6 +1423,38 @@ examples:
       - { when: { do: action-plans }, then: { steps: { progress-reported: open }, tells: { progress-reported: [the safeguarding partners] } } }
       - { when: { do: action-plans, answers: { every-recommendation: no } }, then: { refused: [KE-N-03] } }
       - { when: { do: action-plans, without: every-recommendation }, then: { refused: [KE-N-03] } }
+
+  practice-review-progress-every-three-months:
+    name: For a Practice Review Group case, progress on the action plans is reported every three months
+    rules: [KE-N-02, KE-N-04]
+    from: practice-review-report-finished
+    given: [{ do: recommendations-made }, { at: 2026-09-10, do: action-plans }]
+    rows:
+      - { then: { due: { KE-N-04: 2026-12-10 } } }
+      - { when: { at: 2026-12-10, do: progress-reported }, then: { marked: { late: none } } }
+      - { when: { by: hospitals, do: progress-reported }, then: { refused: [KE-N-04] } }
+
+  practice-review-impact-is-checked:
+    name: For a Practice Review Group case, a completed action is checked, and goes to the Rapid Review Group if practice is unchanged
+    rules: [KE-N-05, KE-O-03]
+    from: practice-review-report-finished
+    rows:
+      - { when: { add: action }, then: { steps: { impact-checked: not asked } } }
+      - { when: { add: completed action }, then: { steps: { impact-checked: open, recommendation-reconsidered: not asked } } }
+      - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
+      - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+
+  practice-review-recommendation-reconsidered:
+    name: For a Practice Review Group case, the Rapid Review Group reconsiders a recommendation that has not changed practice, and gives its reasons
+    rules: [KE-N-05]
+    from: practice-review-report-finished
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { options: { recommendation-reconsidered: [further-action, no-further-action] } } }
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [director-integrated, detective-superintendent, designated-nurse], without: response-reasons }, then: { marked: { note: [KE-J-01, KE-N-05] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, by: board-chair }, then: { refused: [KE-N-05] } }
 
   budget-and-spend:
     name: A review has a budget and costs. The policy sets no escalation, so an overspend stops nothing
@@ -1033,6 +1524,18 @@ examples:
       - { when: { add: improved result }, then: { steps: { impact-checked: met, recommendation-reconsidered: not asked } } }
       - { when: { add: unchanged result }, then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
 
+  recommendation-reconsidered:
+    name: The Rapid Review Group reconsiders a recommendation that has not changed practice, and gives its reasons
+    rules: [KE-N-05]
+    from: report-finished
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { options: { recommendation-reconsidered: [further-action, no-further-action] } } }
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [director-integrated, detective-superintendent, designated-nurse] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [director-integrated, detective-superintendent, designated-nurse], without: response-reasons }, then: { marked: { note: [KE-J-01, KE-N-05] } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, by: board-chair }, then: { refused: [KE-N-05] } }
+
   practice-review-published-unless:
     name: The report is published, or the partners record why not and which improvements will be published
     rules: [KE-P-01, KE-P-02, KE-P-05]
@@ -1046,6 +1549,21 @@ examples:
       - { when: { decide: publication, option: report, by: board-chair }, then: { refused: [KE-P-01] } }
       - { when: { do: published }, then: { refused: [KE-P-03] } }
       - { when: { do: publication-told }, then: { refused: [KE-K-05] } }
+
+  practice-review-before-publication:
+    name: For a Practice Review Group case, the family and the practitioners are prepared for publication, and the national Panel is told
+    rules: [KE-S-02, KE-P-05, KE-K-05, KE-P-07]
+    from: practice-review-report-finished
+    given: [{ add: [family member, practitioner] }, { decide: publication, option: report, present: [practice-review-group/health] }]
+    rows:
+      - { when: { do: family-shown-report }, then: { steps: { family-shown-report: met } } }
+      - { when: { by: hospitals, do: family-shown-report }, then: { refused: [KE-S-02] } }
+      - { when: { do: family-told-date }, then: { steps: { family-told-date: met } } }
+      - { when: { by: hospitals, do: family-told-date }, then: { refused: [KE-S-02] } }
+      - { when: { do: practitioners-prepared }, then: { steps: { practitioners-prepared: met } } }
+      - { when: { by: hospitals, do: practitioners-prepared }, then: { refused: [KE-P-05] } }
+      - { when: { do: publication-told }, then: { steps: { publication-told: met } } }
+      - { when: { by: hospitals, do: publication-told }, then: { refused: [KE-K-05] } }
 
   practice-review-what-is-published:
     name: The published report names the reviewer, harms no one and is available for a year
@@ -1062,6 +1580,25 @@ examples:
       - { name: A year to the day, when: { do: published, answers: { can-be-read-until: 2027-09-01 } } }
       - { name: Less than a year, when: { do: published, answers: { can-be-read-until: 2027-08-30 } }, then: { refused: [KE-P-04] } }
 
+  practice-review-published-in-six-months:
+    name: For a Practice Review Group case, a practice review is published within 6 months of the decision to hold it
+    rules: [NA-C-24]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, reach: reviewer-commissioned }, { at: 2026-09-01, reach: published }]
+    rows:
+      - { then: { due: { NA-C-24: 2026-10-20 } } }
+      - { when: { at: 2026-10-20, do: published }, then: { marked: { late: none }, drafts: none } }
+      - { when: { at: 2026-10-21, do: published }, then: { marked: { late: [NA-C-24] } } }
+      - { when: { by: hospitals, do: published }, then: { refused: [KE-P-03] } }
+
+  practice-review-alternative-review-published:
+    name: For a Practice Review Group case, an alternative learning review is published without the 6-month limit
+    rules: [NA-C-24, KE-P-01]
+    from: below-notification-referred
+    given: [{ at: 2026-04-20, reach: published, taking: { decision: alternative } }]
+    rows:
+      - { when: { at: 2026-12-01, do: published }, then: { steps: { published: met }, marked: { late: none } } }
+
   decision-audit-is-answered:
     name: The report of an audit of decisions waits for an answer once it is submitted
     rules: [KE-Q-01]
@@ -1069,6 +1606,33 @@ examples:
     given: [{ at: 2026-03-02, by: partnership-scrutineer, refer: decision-audit }]
     when: { by: partnership-scrutineer, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
+
+  decision-audit-opened:
+    name: Only the Independent Scrutineer opens an audit of decisions or a work diary
+    rules: [KE-Q-01]
+    rows:
+      - { when: { at: 2026-03-02, by: hospitals, refer: decision-audit }, then: { refused: [KE-Q-01] } }
+      - { when: { at: 2026-03-02, by: partnership-scrutineer, refer: scrutiny-work-diary } }
+      - { when: { at: 2026-03-02, by: hospitals, refer: scrutiny-work-diary }, then: { refused: [KE-Q-01] } }
+
+  decision-audit-submitted:
+    name: The Independent Scrutineer submits the audit report before it is answered
+    rules: [KE-Q-01]
+    review: decision-audit
+    given: [{ at: 2026-03-02, by: partnership-scrutineer, refer: decision-audit }]
+    rows:
+      - { then: { steps: { audit-submitted: open, audit-answered: waits } } }
+      - { when: { by: hospitals, do: audit-submitted }, then: { refused: [KE-Q-01] } }
+
+  decision-audit-response:
+    name: The Chair of the Executive Board answers or notes the audit report
+    rules: [KE-Q-01]
+    from: decision-audit-is-answered
+    rows:
+      - { then: { options: { audit-answered: [answered, noted] } } }
+      - { when: { by: board-chair, decide: audit-answered, option: answered }, then: { steps: { audit-answered: met } } }
+      - { when: { by: board-chair, decide: audit-answered, option: noted }, then: { steps: { audit-answered: met } } }
+      - { when: { by: partnership-scrutineer, decide: audit-answered, option: noted }, then: { refused: [KE-Q-01] } }
 
   errors-passed-on:
     name: Errors or violations that a review finds are passed to those accountable
@@ -1080,6 +1644,16 @@ examples:
       - { when: { do: errors-passed-on, answers: { errors-referred: The medical director. } }, then: { steps: { errors-passed-on: met }, marked: { note: none } } }
       - { when: { do: errors-passed-on, without: errors-referred }, then: { marked: { note: [KE-E-14] } } }
 
+  practice-review-errors-passed-on:
+    name: For a Practice Review Group case, errors or violations are passed to those accountable
+    rules: [KE-E-14]
+    from: below-notification-referred
+    given: [{ at: 2026-09-01, reach: final-report }, { do: final-report, answers: { errors-found: yes } }]
+    rows:
+      - { when: { do: errors-passed-on, answers: { errors-referred: The medical director. } }, then: { steps: { errors-passed-on: met }, marked: { note: none } } }
+      - { when: { do: errors-passed-on, without: errors-referred }, then: { marked: { note: [KE-E-14] } } }
+      - { when: { by: hospitals, do: errors-passed-on }, then: { refused: [KE-E-14] } }
+
   commissioning-told:
     name: The national Panel is told when the Practice Review Group decides to hold a practice review
     rules: [KE-K-05]
@@ -1087,6 +1661,8 @@ examples:
     rows:
       - { when: { decide: decision, option: lcspr, present: [practice-review-group/health] }, then: { steps: { commissioning-told: open }, tells: { commissioning-told: [Child Safeguarding Practice Review Panel] } } }
       - { when: { decide: decision, option: alternative, present: [practice-review-group/health] }, then: { steps: { commissioning-told: not asked } } }
+      - { when: { decide: decision, option: none, present: [practice-review-group/health] }, then: { steps: { commissioning-told: not asked } } }
+      - { then: { steps: { commissioning-told: waits, rationale-shared: waits } } }
 
   an-agency-without-a-lead:
     name: An agency without a strategic safeguarding lead is flagged
@@ -1111,3 +1687,23 @@ examples:
     rows:
       - { when: { by: board-chair, decide: update-endorsed, option: endorsed }, then: { steps: { update-endorsed: met } } }
       - { when: { by: partnership-scrutineer, decide: update-endorsed, option: endorsed }, then: { refused: [KE-U-01] } }
+      - { when: { by: board-chair, decide: update-endorsed, option: amend }, then: { steps: { update-drafted: open, update-endorsed: waits } } }
+
+  framework-update-opened:
+    name: The Partnership Team starts an update to the framework and says what has changed
+    rules: [KE-U-01]
+    review: framework-update
+    rows:
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: framework-update }, then: { steps: { update-drafted: open, update-endorsed: waits } } }
+      - { when: { at: 2026-03-02, by: partnership-manager, refer: framework-update, without: update-reason }, then: { refused: [KE-U-01] } }
+      - { when: { at: 2026-03-02, by: hospitals, refer: framework-update }, then: { refused: [KE-U-01] } }
+
+  framework-update-drafted:
+    name: The updated framework is attached before it is endorsed
+    rules: [KE-U-01]
+    review: framework-update
+    given: [{ at: 2026-03-02, by: partnership-manager, refer: framework-update }]
+    rows:
+      - { when: { do: update-drafted }, then: { steps: { update-drafted: met, update-endorsed: open } } }
+      - { when: { do: update-drafted, without: updated-framework }, then: { refused: [KE-U-01] } }
+      - { when: { by: hospitals, do: update-drafted }, then: { refused: [KE-U-01] } }
