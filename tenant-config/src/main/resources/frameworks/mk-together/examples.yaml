@@ -279,6 +279,16 @@ examples:
       - { when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector], why: Another review covered the same events. }, then: { marked: { overridden: [MK-G-15] }, steps: { recommendation: met } } }
       - { when: { decide: recommendation, option: nfa, present: [director-adults, icb-chief-nurse, detective-inspector], why: There is nothing to learn. }, then: { refused: [MK-E-06] } }
 
+  all-learned-in-other-cases:
+    name: The panel needs no further reason unless a person known to sleep rough died in Milton Keynes
+    rules: [MK-G-15]
+    from: adult-referred
+    given: [{ at: 2026-04-10, reach: recommendation }]
+    rows:
+      - { facts: { rough-sleeping: no }, when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector] }, then: { steps: { recommendation: met } } }
+      - { facts: { rough-sleeping: yes, died: no }, when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector] }, then: { steps: { recommendation: met } } }
+      - { facts: { rough-sleeping: yes, place: elsewhere-in-england }, when: { decide: recommendation, option: learning-complete, present: [director-adults, icb-chief-nurse, detective-inspector] }, then: { steps: { recommendation: met } } }
+
   domestic-homicide:
     name: A domestic homicide is the death of a person aged 16 or over from violence, abuse or neglect by someone close to them
     rules: [MK-E-07, MK-E-15]
@@ -937,6 +947,15 @@ examples:
       - { when: { by: mk-together-team, review: child-rapid-review, do: referral-form } }
     from: child-referred
 
+  panel-waits-for-the-start:
+    name: The team facilitates a child's rapid review only once it has begun, and records the strategy meeting's minutes
+    rules: [MK-G-08, MK-G-09]
+    from: child-referred
+    given: [{ at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting }]
+    rows:
+      - { then: { steps: { strategy-minutes: open, agency-information: open, facilitate: waits, recommendation: waits } } }
+      - { when: { do: strategy-minutes }, then: { steps: { strategy-minutes: met } } }
+
   adult-not-past-the-team:
     name: An adult's referral counts as the referral form
     rules: [MK-F-15, MK-G-02]
@@ -1011,6 +1030,43 @@ examples:
     rules: [MK-G-01]
     from: scrutineer-agrees
     then: { steps: { reviewer: waits, terms-of-reference: waits } }
+
+  child-family-waits-for-the-outcome:
+    name: Drafting and contact with the family in a child's review wait until the Review Group has the outcome
+    rules: [MK-G-13, MK-B-10, MK-S-01]
+    from: scrutineer-agrees
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits } } }
+      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open } } }
+
+  child-quotes-wait-for-the-outcome:
+    name: Quotes for a child's review are not considered until the Review Group has the outcome
+    rules: [MK-R-03]
+    from: scrutineer-agrees
+    given: [{ candidate: ann, amount: 5000 }]
+    then: { steps: { best-value: waits } }
+
+  child-exercise-needs-no-family-steps:
+    name: A learning exercise in place of a child's review has no terms to draft and no steps for the family
+    rules: [MK-G-13, MK-B-10, MK-S-01]
+    from: no-review-without-the-decision-for-one
+    given: [{ add: [family member, practitioner] }]
+    then: { steps: { terms-drafted: not asked, family-contact-named: not asked, family-told: not asked, family-invited: not asked, family-contributed: not asked, practitioners-invited: not asked, practitioners-contributed: not asked } }
+
+  child-family-and-practitioners:
+    name: The team tells the family about a child's review, and invites them and the practitioners to contribute
+    rules: [MK-B-10, MK-S-01]
+    from: child-review-decided
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
+      - { when: { do: family-told }, then: { steps: { family-told: met } } }
+      - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
+      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
+      - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
+      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
+      - { then: { steps: { family-shown-report: waits, family-told-date: waits } } }
 
   best-value-first:
     name: The Review Group considers the quotes before the team appoints a candidate
@@ -1093,6 +1149,59 @@ examples:
       - { when: { by: safeguarding-scrutineer, decide: scrutinised, option: accurate }, then: { steps: { written: met, approval: open } } }
       - { when: { by: safeguarding-scrutineer, decide: scrutinised, option: challenged }, then: { steps: { written: open, approval: waits } } }
 
+  annual-report-opened:
+    name: The annual safeguarding report has a due date
+    rules: [MK-U-03]
+    review: annual-safeguarding-report
+    rows:
+      - { when: { by: delivery/health, refer: annual-safeguarding-report, without: report-due }, then: { marked: { note: [MK-U-03] } } }
+      - { when: { at: 2026-03-02, by: delivery/health, refer: annual-safeguarding-report, answers: { report-due: 2026-05-29 } }, then: { steps: { written: open, scrutinised: waits, approval: waits, published: waits }, due: { MK-U-03: 2026-05-29 } } }
+
+  annual-report-written:
+    name: The annual report is attached before it is sent for approval, and is not published before it is agreed
+    rules: [MK-U-03, MK-P-03]
+    review: annual-safeguarding-report
+    given: [{ at: 2026-03-02, by: delivery/health, refer: annual-safeguarding-report, answers: { report-due: 2026-05-29 } }]
+    rows:
+      - { when: { by: delivery/health, do: written, without: period-report }, then: { refused: [MK-U-03] } }
+      - { when: { do: published }, then: { refused: [MK-P-03] } }
+
+  annual-report-inaccuracies:
+    name: A challenge to the annual report says what is inaccurate
+    rules: [MK-Q-05]
+    review: annual-safeguarding-report
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: annual-safeguarding-report, answers: { report-due: 2026-05-29 } }
+      - { by: delivery/health, do: written }
+    rows:
+      - { when: { by: safeguarding-scrutineer, decide: scrutinised, option: challenged, without: inaccuracies }, then: { marked: { note: [MK-Q-05] } } }
+      - { when: { by: safeguarding-scrutineer, decide: scrutinised, option: accurate, without: inaccuracies }, then: { marked: { note: none } } }
+
+  annual-report-approved:
+    name: The partnership agrees the annual report for publication or sends it back
+    rules: [MK-U-03, MK-P-03]
+    review: annual-safeguarding-report
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: annual-safeguarding-report, answers: { report-due: 2026-05-29 } }
+      - { by: delivery/health, do: written }
+      - { by: safeguarding-scrutineer, decide: scrutinised, option: accurate }
+    rows:
+      - { when: { decide: approval, option: approved, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: met, approval: met, published: open } } }
+      - { when: { decide: approval, option: amend, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: open, approval: waits } } }
+      - { when: { by: education, decide: approval, option: approved }, then: { refused: [MK-U-03] } }
+
+  annual-report-version:
+    name: The decision on the annual report names a version that was attached
+    rules: [MK-U-03]
+    review: annual-safeguarding-report
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: annual-safeguarding-report, answers: { report-due: 2026-05-29 } }
+      - { by: delivery/health, do: written }
+      - { by: safeguarding-scrutineer, decide: scrutinised, option: accurate }
+    rows:
+      - { when: { decide: approval, option: approved, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 1 } } }
+      - { when: { decide: approval, option: approved, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 2 } }, then: { refused: [input] } }
+
   priority-followed-up:
     name: Progress on a strategic priority is due a year after the partnership agrees it
     rules: [MK-U-04]
@@ -1101,12 +1210,58 @@ examples:
     when: { decide: priority-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }
     then: { due: { MK-U-04: 2027-03-02 } }
 
+  priority-proposed:
+    name: A proposed priority says what should change, and can list the reviews that led to it
+    rules: [MK-U-04]
+    review: strategic-priority
+    rows:
+      - { when: { by: mktsp/health, refer: strategic-priority, without: priority-aim }, then: { marked: { note: [MK-U-04] } } }
+      - { when: { by: mktsp/health, refer: strategic-priority, answers: { priority-reviews: MK-2026-0001 } } }
+
+  priority-agreed-or-not:
+    name: The year for reporting on a priority runs from its agreement, and no report is owed if it is not agreed
+    rules: [MK-U-04]
+    review: strategic-priority
+    given: [{ at: 2026-03-02, by: mktsp/health, refer: strategic-priority }]
+    rows:
+      - { when: { at: 2026-04-15, decide: priority-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { priority-reported: open }, due: { MK-U-04: 2027-04-15 } } }
+      - { when: { decide: priority-agreed, option: not-agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { priority-reported: not asked } } }
+
+  priority-progress:
+    name: A report on a priority describes the progress made
+    rules: [MK-U-04]
+    review: strategic-priority
+    given: [{ at: 2026-03-02, by: mktsp/health, refer: strategic-priority }, { reach: priority-reported }]
+    rows:
+      - { when: { do: priority-reported, without: priority-progress }, then: { marked: { note: [MK-U-04] } } }
+      - { when: { do: priority-reported }, then: { steps: { priority-reported: met } } }
+
   financial-risk-escalated:
     name: A financial risk raised by the Review Group goes to the partnership
     rules: [MK-R-04]
     review: financial-risk
     when: { refer: financial-risk, by: review-group/health, answers: { at-risk: 4000 } }
     then: { steps: { financial-escalation: open } }
+
+  financial-risk-raised:
+    name: The Review Group or the team raises a financial risk, with the amount at risk
+    rules: [MK-R-04]
+    review: financial-risk
+    rows:
+      - { when: { by: review-group/health, refer: financial-risk, without: financial-risk }, then: { refused: [MK-R-04] } }
+      - { when: { by: review-group/health, refer: financial-risk, without: at-risk }, then: { refused: [MK-R-04] } }
+      - { when: { by: mk-together-team, refer: financial-risk, answers: { costly-reviews: MK-2026-0001 } } }
+      - { when: { by: education, refer: financial-risk }, then: { refused: [MK-R-04] } }
+
+  financial-risk-considered:
+    name: The partnership gives its direction on a financial risk, with the amount of any extra funding
+    rules: [MK-R-04]
+    from: financial-risk-escalated
+    rows:
+      - { when: { decide: financial-escalation, option: funded, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: extra-funding }, then: { refused: [MK-R-04] } }
+      - { when: { decide: financial-escalation, option: funded, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: financial-direction }, then: { refused: [MK-R-04] } }
+      - { when: { decide: financial-escalation, option: funded, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { financial-escalation: met } } }
+      - { when: { decide: financial-escalation, option: managed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: extra-funding }, then: { steps: { financial-escalation: met } } }
 
   contributions-agreed-then-published:
     name: The partnership agrees the contributions before they are published
@@ -1118,6 +1273,43 @@ examples:
     rows:
       - { then: { steps: { contributions-agreed: open } } }
       - { when: { do: contributions-published }, then: { refused: [MK-P-06] } }
+
+  contributions-for-a-year:
+    name: The team opens the contributions for a financial year
+    rules: [MK-R-01]
+    review: agency-contributions
+    rows:
+      - { when: { refer: agency-contributions, without: financial-year }, then: { refused: [MK-R-01] } }
+      - { when: { by: education, refer: agency-contributions }, then: { refused: [MK-R-01] } }
+
+  contributions-proposed:
+    name: The team lists each agency's contribution and attaches the annual statement
+    rules: [MK-R-01, MK-P-06]
+    review: agency-contributions
+    given: [{ refer: agency-contributions }]
+    rows:
+      - { then: { steps: { contributions-agreed: waits } } }
+      - { when: { do: contributions-proposed, without: contributions }, then: { refused: [MK-R-01] } }
+      - { when: { do: contributions-proposed, without: contributions-statement }, then: { refused: [MK-P-06] } }
+
+  contributions-agreed-or-revised:
+    name: The partnership agrees the contributions or sends them back to be revised
+    rules: [MK-R-01]
+    review: agency-contributions
+    given: [{ refer: agency-contributions }, { do: contributions-proposed }]
+    rows:
+      - { when: { decide: contributions-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { contributions-proposed: met, contributions-agreed: met, contributions-published: open } } }
+      - { when: { decide: contributions-agreed, option: revise, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { contributions-proposed: open, contributions-agreed: waits } } }
+      - { when: { by: education, decide: contributions-agreed, option: agreed }, then: { refused: [MK-R-01] } }
+
+  contributions-version:
+    name: The decision on the statement of contributions names a version that was attached
+    rules: [MK-P-06]
+    review: agency-contributions
+    given: [{ refer: agency-contributions }, { do: contributions-proposed }]
+    rows:
+      - { when: { decide: contributions-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { contributions-statement: 1 } } }
+      - { when: { decide: contributions-agreed, option: agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { contributions-statement: 2 } }, then: { refused: [input] } }
 
   independent-reviewer:
     name: The reviewer must be independent of every agency and suitably experienced
@@ -1149,6 +1341,43 @@ examples:
     given: [{ do: reviewer }]
     when: { do: review-work }
     then: { refused: [MK-G-13] }
+
+  child-terms-drafted:
+    name: The team attaches the draft terms of reference for a child's review before the Review Group considers them
+    rules: [MK-G-13]
+    from: child-review-decided
+    rows:
+      - { then: { steps: { terms-of-reference: waits, imrs-asked: waits, imrs-returned: waits, draft-report: waits } } }
+      - { when: { do: terms-drafted, without: review-terms }, then: { refused: [MK-G-13] } }
+      - { when: { by: bucks-fire, do: terms-drafted }, then: { refused: [MK-G-13] } }
+      - { when: { do: terms-drafted }, then: { steps: { terms-of-reference: open } } }
+
+  child-terms-agreed-or-sent-back:
+    name: The Review Group agrees the terms of reference for a child's review, or says what needs to change
+    rules: [MK-G-13]
+    from: child-review-decided
+    given: [{ reach: terms-of-reference }]
+    rows:
+      - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { terms-of-reference: met, imrs-asked: open } } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-G-13] } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, review-work: waits } } }
+
+  child-terms-commented-on:
+    name: Agreeing the terms of a child's review with an unanswered comment takes a reason
+    rules: [MK-G-13]
+    from: child-review-decided
+    given: [{ reach: terms-of-reference }, { comment on: review-terms }]
+    when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { refused: [MK-G-13] }
+
+  child-management-review-returned:
+    name: In a child's review, an agency attaches its management review or says that it has nothing to add
+    rules: [MK-L-05]
+    from: child-review-decided
+    given: [{ involve: [mkuh] }, { reach: imrs-returned }]
+    rows:
+      - { when: { by: mkuh, do: imrs-returned, answer: review }, then: { steps: { imrs-asked: met, imrs-returned: met } } }
+      - { when: { by: mkuh, do: imrs-returned, answer: nothing-further, without: management-review }, then: { steps: { imrs-returned: met } } }
 
   work-waits-for-the-reviewer:
     name: No work on the review begins before there is a reviewer
@@ -1192,6 +1421,34 @@ examples:
     when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
     then: { refused: [MK-I-10] }
 
+  child-draft-before-sign-off:
+    name: The reviewer submits the draft report of a child's review before it can be signed off
+    rules: [MK-I-10, MK-M-06]
+    from: child-review-decided
+    given: [{ reach: draft-report }]
+    rows:
+      - { then: { steps: { draft-report: open, final-report: waits } } }
+      - { when: { by: bucks-fire, do: draft-report }, then: { refused: [MK-I-10] } }
+
+  child-report-signed-off-or-sent-back:
+    name: The Review Group signs off the report of a child's review, or says what needs to change
+    rules: [MK-I-10]
+    from: child-review-decided
+    given: [{ reach: final-report }]
+    rows:
+      - { when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { final-report: met } } }
+      - { when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-I-10] } }
+      - { when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { draft-report: open, final-report: waits } } }
+
+  child-who-reads-the-draft:
+    name: The partnership reads the draft of a child's review only once the Review Group has signed it off
+    rules: [MK-M-06]
+    from: child-review-decided
+    given: [{ reach: final-report }]
+    rows:
+      - { then: { drafts: [child-review-drafts], drawn: { child-review-drafts: [draft-report] }, sees: { child-review-drafts: [review-group/health, mk-together-team, independent-reviewer, not mktsp/fire, not education] } } }
+      - { when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { drafts: [child-review-drafts], sees: { child-review-drafts: [review-group/health, mk-together-team, independent-reviewer, mktsp/fire, not education] } } }
+
   signed-off-by-a-quorate-group:
     name: A quorate Review Group signs off the final report; sign-off after six months is only flagged as past its target
     rules: [MK-I-10, MK-H-14, MK-A-29]
@@ -1234,6 +1491,25 @@ examples:
     given: [{ decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }]
     when: { do: learning }
     then: { refused: [MK-G-11] }
+
+  child-partnership-considers:
+    name: The partnership considers the report of a child's review, or says what needs to change
+    rules: [MK-G-17, MK-S-01]
+    from: report-signed-off
+    given: [{ add: family member }]
+    rows:
+      - { then: { steps: { family-shown-report: open, family-told-date: waits } } }
+      - { when: { decide: partnership-considers, option: considered, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: changes-needed }, then: { steps: { partnership-considers: met, family-told-date: open } } }
+      - { when: { decide: partnership-considers, option: sent-back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: changes-needed }, then: { refused: [MK-G-17] } }
+      - { when: { decide: partnership-considers, option: sent-back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { draft-report: open, final-report: waits, publication: waits } } }
+
+  child-no-longer-a-draft:
+    name: The report of a child's review is a draft until it is published
+    rules: [MK-M-06, MK-G-17]
+    from: report-signed-off
+    given: [{ reach: publication }]
+    when: { at: 2026-05-05, do: publication }
+    then: { steps: { publication: met }, drafts: none }
 
   not-published-before-the-partnership:
     name: No report is published before the partnership has considered it
@@ -1294,6 +1570,64 @@ examples:
     given: [{ at: 2026-04-14, endorse: scrutineer, outcome: agrees }]
     then: { steps: { reviewer: waits, terms-of-reference: waits } }
 
+  adult-family-waits-for-the-outcome:
+    name: Drafting and contact with the family in an adult's review wait until the Review Group has the outcome
+    rules: [MK-G-13, MK-B-10, MK-S-01]
+    from: adult-the-review-groups-turn
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits } } }
+      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open } } }
+
+  adult-quotes-wait-for-the-outcome:
+    name: Quotes for an adult's review are not considered until the Review Group has the outcome
+    rules: [MK-R-03]
+    from: adult-the-review-groups-turn
+    given: [{ candidate: ann, amount: 5000 }]
+    then: { steps: { best-value: waits } }
+
+  adult-exercise-needs-no-family-steps:
+    name: A learning exercise in place of an adult's review has no terms to draft and no steps for the family
+    rules: [MK-G-13, MK-B-10, MK-S-01]
+    from: adult-no-review-without-the-decision-for-one
+    given: [{ add: [family member, practitioner] }]
+    then: { steps: { terms-drafted: not asked, family-contact-named: not asked, family-told: not asked, family-invited: not asked, family-contributed: not asked, practitioners-invited: not asked, practitioners-contributed: not asked } }
+
+  adult-family-and-practitioners:
+    name: The team tells the family about an adult's review, and invites them and the practitioners to contribute
+    rules: [MK-B-10, MK-S-01]
+    from: adult-review-decided
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
+      - { when: { do: family-told }, then: { steps: { family-told: met } } }
+      - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
+      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
+      - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
+      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
+      - { then: { steps: { family-shown-report: waits, family-told-date: waits } } }
+
+  adult-best-value-first:
+    name: The Review Group chooses a candidate for an adult's review and says why they offer the best value
+    rules: [MK-R-03, MK-P-01]
+    from: adult-review-decided
+    given: [{ candidate: ann, amount: 5000 }]
+    rows:
+      - { then: { steps: { best-value: open, reviewer: waits } } }
+      - { when: { choose: ann }, then: { refused: [MK-B-09] } }
+      - { when: { do: best-value, answers: { chosen-candidate: ann }, without: best-value }, then: { refused: [MK-R-03] } }
+      - { when: { do: best-value, without: chosen-candidate }, then: { refused: [MK-P-01] } }
+      - { when: { do: best-value, answers: { chosen-candidate: ann } }, then: { steps: { best-value: met, reviewer: open } } }
+
+  adult-over-budget:
+    name: Spending on an adult's review is escalated only if it is over the budget
+    rules: [MK-R-05]
+    from: adult-review-decided
+    given: [{ cost: budget, amount: 8000 }]
+    rows:
+      - { when: { cost: invoice, amount: 8000 }, then: { steps: { overspend-escalated: not asked } } }
+      - { when: { cost: invoice, amount: 8500 }, then: { steps: { overspend-escalated: open }, tells: { overspend-escalated: [MK Together Safeguarding Partnership] } } }
+
   adult-independent-reviewer:
     name: An adult's review also needs an independent reviewer and a proportionate model
     rules: [MK-B-09, MK-G-13]
@@ -1314,6 +1648,44 @@ examples:
     when: { do: review-work }
     then: { refused: [MK-G-13] }
 
+  adult-terms-drafted:
+    name: The team attaches the draft terms of reference for an adult's review before the Review Group considers them
+    rules: [MK-G-13]
+    from: adult-review-decided
+    rows:
+      - { then: { steps: { terms-of-reference: waits, imrs-asked: waits, imrs-returned: waits, draft-report: waits } } }
+      - { when: { do: terms-drafted, without: review-terms }, then: { refused: [MK-G-13] } }
+      - { when: { by: bucks-fire, do: terms-drafted }, then: { refused: [MK-G-13] } }
+      - { when: { do: terms-drafted }, then: { steps: { terms-of-reference: open } } }
+
+  adult-terms-agreed-or-sent-back:
+    name: The Review Group agrees the terms of reference for an adult's review, or says what needs to change
+    rules: [MK-G-13]
+    from: adult-review-decided
+    given: [{ reach: terms-of-reference }]
+    rows:
+      - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { terms-of-reference: met, imrs-asked: open } } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-G-13] } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, review-work: waits } } }
+
+  adult-terms-commented-on:
+    name: Agreeing the terms of an adult's review with an unanswered comment takes a reason
+    rules: [MK-G-13]
+    from: adult-review-decided
+    given: [{ reach: terms-of-reference }, { comment on: review-terms }]
+    when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { refused: [MK-G-13] }
+
+  adult-management-review-returned:
+    name: In an adult's review, an agency attaches its management review or says that it has nothing to add
+    rules: [MK-L-05]
+    from: adult-review-decided
+    given: [{ involve: [mkuh] }, { reach: imrs-returned }]
+    rows:
+      - { when: { by: mkuh, do: imrs-returned, answer: review }, then: { steps: { imrs-asked: met, imrs-returned: met } } }
+      - { when: { by: mkuh, do: imrs-returned, answer: review, without: management-review }, then: { refused: [MK-L-05] } }
+      - { when: { by: mkuh, do: imrs-returned, answer: nothing-further, without: management-review }, then: { steps: { imrs-returned: met } } }
+
   adult-work-waits-for-the-reviewer:
     name: No work on an adult's review begins before there is a reviewer
     rules: [MK-B-09]
@@ -1329,6 +1701,43 @@ examples:
     given: [{ reach: review-work }]
     when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
     then: { refused: [MK-I-10] }
+
+  adult-draft-before-sign-off:
+    name: The reviewer submits the draft report of an adult's review before it can be signed off
+    rules: [MK-I-10, MK-M-06]
+    from: adult-review-decided
+    given: [{ reach: draft-report }]
+    rows:
+      - { then: { steps: { draft-report: open, final-report: waits } } }
+      - { when: { do: draft-report, without: review-report }, then: { refused: [MK-M-06] } }
+      - { when: { by: bucks-fire, do: draft-report }, then: { refused: [MK-I-10] } }
+
+  adult-report-signed-off-or-sent-back:
+    name: The Review Group signs off the report of an adult's review, or says what needs to change
+    rules: [MK-I-10]
+    from: adult-review-decided
+    given: [{ reach: final-report }]
+    rows:
+      - { when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { final-report: met } } }
+      - { when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-I-10] } }
+      - { when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { draft-report: open, final-report: waits } } }
+
+  adult-draft-commented-on:
+    name: Signing off the report of an adult's review with an unanswered comment takes a reason
+    rules: [MK-I-10, MK-L-03]
+    from: adult-review-decided
+    given: [{ reach: final-report }, { comment on: review-report }]
+    when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { refused: [MK-I-10] }
+
+  adult-who-reads-the-draft:
+    name: The partnership reads the draft of an adult's review only once the Review Group has signed it off
+    rules: [MK-M-06]
+    from: adult-review-decided
+    given: [{ reach: final-report }]
+    rows:
+      - { then: { drafts: [adult-review-drafts], drawn: { adult-review-drafts: [draft-report] }, sees: { adult-review-drafts: [review-group/health, mk-together-team, independent-reviewer, not mktsp/fire, not education] } } }
+      - { when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { drafts: [adult-review-drafts], sees: { adult-review-drafts: [review-group/health, mk-together-team, independent-reviewer, mktsp/fire, not education] } } }
 
   adult-report-past-its-target:
     name: A report on an adult signed off after six months is accepted and flagged as past its target
@@ -1372,6 +1781,25 @@ examples:
     when: { do: learning }
     then: { refused: [MK-G-11] }
 
+  adult-partnership-considers:
+    name: The partnership considers the report of an adult's review, or says what needs to change
+    rules: [MK-G-17, MK-S-01]
+    from: adult-report-signed-off
+    given: [{ add: family member }]
+    rows:
+      - { then: { steps: { family-shown-report: open, family-told-date: waits } } }
+      - { when: { decide: partnership-considers, option: considered, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: changes-needed }, then: { steps: { partnership-considers: met, family-told-date: open } } }
+      - { when: { decide: partnership-considers, option: sent-back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: changes-needed }, then: { refused: [MK-G-17] } }
+      - { when: { decide: partnership-considers, option: sent-back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { draft-report: open, final-report: waits, publication: waits } } }
+
+  adult-no-longer-a-draft:
+    name: The report of an adult's review is a draft until it is published
+    rules: [MK-M-06, MK-G-17]
+    from: adult-report-signed-off
+    given: [{ reach: publication }]
+    when: { at: 2026-05-05, do: publication }
+    then: { steps: { publication: met }, drafts: none }
+
   adult-report-published:
     name: A report on an adult is published as soon as the partnership has considered it
     rules: [MK-G-17, MK-A-04]
@@ -1403,6 +1831,64 @@ examples:
     from: domestic-homicide-recommended
     given: [{ at: 2026-03-19, endorse: scrutineer, outcome: agrees }]
     then: { steps: { review-panel: waits, reviewer: waits, terms-of-reference: waits } }
+
+  death-family-waits-for-the-outcome:
+    name: Drafting and contact with the family in a domestic homicide review wait until the Review Group has the outcome
+    rules: [MK-G-13, MK-B-10, MK-S-01]
+    from: death-the-review-groups-turn
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { then: { steps: { terms-drafted: waits, family-contact-named: waits, family-told: waits, family-invited: waits, family-contributed: waits, practitioners-invited: waits, practitioners-contributed: waits } } }
+      - { when: { do: outcome-to-review-group }, then: { steps: { terms-drafted: open, family-contact-named: open, family-told: open, family-invited: open, family-contributed: open, practitioners-invited: open, practitioners-contributed: open } } }
+
+  death-quotes-wait-for-the-outcome:
+    name: Quotes for a domestic homicide review are not considered until the Review Group has the outcome
+    rules: [MK-R-03]
+    from: death-the-review-groups-turn
+    given: [{ candidate: ann, amount: 5000 }]
+    then: { steps: { best-value: waits } }
+
+  death-exercise-needs-no-family-steps:
+    name: A learning exercise in place of a domestic homicide review has no terms to draft and no steps for the family
+    rules: [MK-G-13, MK-B-10, MK-S-01]
+    from: death-no-review-without-the-decision-for-one
+    given: [{ add: [family member, practitioner] }]
+    then: { steps: { terms-drafted: not asked, family-contact-named: not asked, family-told: not asked, family-invited: not asked, family-contributed: not asked, practitioners-invited: not asked, practitioners-contributed: not asked } }
+
+  death-family-and-practitioners:
+    name: The team tells the family about a domestic homicide review, and invites them and the practitioners to contribute
+    rules: [MK-B-10, MK-S-01]
+    from: death-review-decided
+    given: [{ add: [family member, practitioner] }]
+    rows:
+      - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
+      - { when: { do: family-told }, then: { steps: { family-told: met } } }
+      - { when: { do: family-invited }, then: { steps: { family-invited: met } } }
+      - { when: { do: family-contributed }, then: { steps: { family-contributed: met } } }
+      - { when: { do: practitioners-invited }, then: { steps: { practitioners-invited: met } } }
+      - { when: { do: practitioners-contributed }, then: { steps: { practitioners-contributed: met } } }
+      - { then: { steps: { family-shown-report: waits, family-told-date: waits } } }
+
+  death-best-value-first:
+    name: The Review Group chooses a candidate for a domestic homicide review and says why they offer the best value
+    rules: [MK-R-03, MK-P-01]
+    from: death-review-decided
+    given: [{ candidate: ann, amount: 5000 }]
+    rows:
+      - { then: { steps: { best-value: open, reviewer: waits } } }
+      - { when: { choose: ann }, then: { refused: [MK-B-09] } }
+      - { when: { do: best-value, answers: { chosen-candidate: ann }, without: best-value }, then: { refused: [MK-R-03] } }
+      - { when: { do: best-value, without: chosen-candidate }, then: { refused: [MK-P-01] } }
+      - { when: { do: best-value, answers: { chosen-candidate: ann } }, then: { steps: { best-value: met, reviewer: open } } }
+
+  death-over-budget:
+    name: Spending on a domestic homicide review is escalated only if it is over the budget
+    rules: [MK-R-05]
+    from: death-review-decided
+    given: [{ cost: budget, amount: 8000 }]
+    rows:
+      - { when: { cost: invoice, amount: 8000 }, then: { steps: { overspend-escalated: not asked } } }
+      - { when: { cost: invoice, amount: 8500 }, then: { steps: { overspend-escalated: open }, tells: { overspend-escalated: [MK Together Safeguarding Partnership] } } }
 
   who-sits-on-the-panel-of-a-domestic-homicide-review:
     name: A domestic homicide review panel must include the domestic abuse board's chair and the co-ordinator
@@ -1440,6 +1926,44 @@ examples:
     when: { do: review-work }
     then: { refused: [MK-G-13] }
 
+  death-terms-drafted:
+    name: The team attaches the draft terms of reference for a domestic homicide review before the Review Group considers them
+    rules: [MK-G-13]
+    from: death-review-decided
+    rows:
+      - { then: { steps: { terms-of-reference: waits, imrs-asked: waits, imrs-returned: waits, draft-report: waits } } }
+      - { when: { do: terms-drafted, without: review-terms }, then: { refused: [MK-G-13] } }
+      - { when: { by: bucks-fire, do: terms-drafted }, then: { refused: [MK-G-13] } }
+      - { when: { do: terms-drafted }, then: { steps: { terms-of-reference: open } } }
+
+  death-terms-agreed-or-sent-back:
+    name: The Review Group agrees the terms of reference for a domestic homicide review, or says what needs to change
+    rules: [MK-G-13]
+    from: death-review-decided
+    given: [{ reach: terms-of-reference }]
+    rows:
+      - { when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { terms-of-reference: met, imrs-asked: open } } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-G-13] } }
+      - { when: { decide: terms-of-reference, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: model }, then: { steps: { terms-drafted: open, terms-of-reference: waits, imrs-asked: waits, review-work: waits } } }
+
+  death-terms-commented-on:
+    name: Agreeing the terms of a domestic homicide review with an unanswered comment takes a reason
+    rules: [MK-G-13]
+    from: death-review-decided
+    given: [{ reach: terms-of-reference }, { comment on: review-terms }]
+    when: { decide: terms-of-reference, option: agreed, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { refused: [MK-G-13] }
+
+  death-management-review-returned:
+    name: In a domestic homicide review, an agency attaches its management review or says that it has nothing to add
+    rules: [MK-L-05]
+    from: death-review-decided
+    given: [{ involve: [mkuh] }, { reach: imrs-returned }]
+    rows:
+      - { when: { by: mkuh, do: imrs-returned, answer: review }, then: { steps: { imrs-asked: met, imrs-returned: met } } }
+      - { when: { by: mkuh, do: imrs-returned, answer: review, without: management-review }, then: { refused: [MK-L-05] } }
+      - { when: { by: mkuh, do: imrs-returned, answer: nothing-further, without: management-review }, then: { steps: { imrs-returned: met } } }
+
   death-work-waits-for-the-reviewer:
     name: No work on a domestic homicide review begins before there is a reviewer
     rules: [MK-B-09]
@@ -1458,6 +1982,43 @@ examples:
     given: [{ reach: review-work }]
     when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
     then: { refused: [MK-I-10] }
+
+  death-draft-before-sign-off:
+    name: The reviewer submits the draft report of a domestic homicide review before it can be signed off
+    rules: [MK-I-10, MK-M-06]
+    from: death-review-decided
+    given: [{ reach: draft-report }]
+    rows:
+      - { then: { steps: { draft-report: open, final-report: waits } } }
+      - { when: { do: draft-report, without: review-report }, then: { refused: [MK-M-06] } }
+      - { when: { by: bucks-fire, do: draft-report }, then: { refused: [MK-I-10] } }
+
+  death-report-signed-off-or-sent-back:
+    name: The Review Group signs off the report of a domestic homicide review, or says what needs to change
+    rules: [MK-I-10]
+    from: death-review-decided
+    given: [{ reach: final-report }]
+    rows:
+      - { when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { steps: { final-report: met } } }
+      - { when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police], without: changes-needed }, then: { refused: [MK-I-10] } }
+      - { when: { decide: final-report, option: sent-back, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { draft-report: open, final-report: waits } } }
+
+  death-draft-commented-on:
+    name: Signing off the report of a domestic homicide review with an unanswered comment takes a reason
+    rules: [MK-I-10, MK-L-03]
+    from: death-review-decided
+    given: [{ reach: final-report }, { comment on: review-report }]
+    when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }
+    then: { refused: [MK-I-10] }
+
+  death-who-reads-the-draft:
+    name: The partnership reads the draft of a domestic homicide review only once the Review Group has signed it off
+    rules: [MK-M-06]
+    from: death-review-decided
+    given: [{ reach: final-report }]
+    rows:
+      - { then: { drafts: [death-review-drafts], drawn: { death-review-drafts: [draft-report] }, sees: { death-review-drafts: [review-group/health, mk-together-team, independent-reviewer, dasp-chair, not mktsp/fire, not education] } } }
+      - { when: { decide: final-report, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { drafts: [death-review-drafts], sees: { death-review-drafts: [review-group/health, mk-together-team, independent-reviewer, dasp-chair, mktsp/fire, not education] } } }
 
   death-report-past-its-target:
     name: A domestic homicide report signed off after six months is accepted and flagged as past its target
@@ -1507,6 +2068,20 @@ examples:
       - { then: { steps: { quality-assured: open, publication: waits } } }
       - { when: { do: quality-assured }, then: { steps: { publication: open } } }
 
+  death-assured-before-considered:
+    name: Quality assurance by the Home Office does not replace consideration by the partnership
+    rules: [NA-D-10, MK-G-17]
+    from: death-report-signed-off
+    when: { do: quality-assured }
+    then: { steps: { quality-assured: met, publication: waits }, tells: { quality-assured: [Home Office] } }
+
+  death-not-assured-before-sign-off:
+    name: The report goes to the Home Office only after it is signed off
+    rules: [NA-D-10]
+    from: death-review-decided
+    when: { do: quality-assured }
+    then: { refused: [NA-D-10] }
+
   death-report-signed-off:
     name: The signed-off report on a domestic homicide also goes to the partnership
     rules: [MK-I-10, MK-G-11, MK-G-17]
@@ -1539,6 +2114,25 @@ examples:
     given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }]
     when: { do: learning }
     then: { refused: [MK-G-11] }
+
+  death-partnership-considers:
+    name: The partnership considers the report of a domestic homicide review, or says what needs to change
+    rules: [MK-G-17, MK-S-01]
+    from: death-report-signed-off
+    given: [{ add: family member }]
+    rows:
+      - { then: { steps: { family-shown-report: open, family-told-date: waits } } }
+      - { when: { decide: partnership-considers, option: considered, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: changes-needed }, then: { steps: { partnership-considers: met, family-told-date: open } } }
+      - { when: { decide: partnership-considers, option: sent-back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: changes-needed }, then: { refused: [MK-G-17] } }
+      - { when: { decide: partnership-considers, option: sent-back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { draft-report: open, final-report: waits, publication: waits } } }
+
+  death-no-longer-a-draft:
+    name: The report of a domestic homicide review is a draft until it is published
+    rules: [MK-M-06, MK-G-17]
+    from: death-report-signed-off
+    given: [{ reach: publication }]
+    when: { at: 2026-05-05, do: publication }
+    then: { steps: { publication: met }, drafts: none }
 
 # A Collaborative Learning Exercise
 
@@ -1743,6 +2337,28 @@ examples:
       - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police] }, then: { options: { modifiable-factors: [found, none-found] } } }
       - { when: { decide: modifiable-factors, option: found, present: [child-death/coroner, child-death/health, child-death/police] }, then: { refused: [MK-C-11] } }
 
+  what-is-recorded-about-a-death:
+    name: The Child Death Group records the category of death, the main modifiable factor and the support for the family
+    rules: [MK-G-18, MK-S-03]
+    review: child-death-review
+    facts: { subject: child, birth: live, normally-resident: yes, place-of-death: our-area, agreed-with-partnership: no }
+    given: [{ refer: child-death-review }]
+    rows:
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], without: death-category }, then: { refused: [MK-G-18] } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], without: factor-area }, then: { refused: [MK-G-18] } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], without: bereavement-support }, then: { refused: [MK-S-03] } }
+      - { when: { decide: modifiable-factors, option: none-found, present: [child-death/public-health, child-death/health, child-death/police], without: factor-area }, then: { marked: { note: [MK-C-11] } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: inflicted, factor-area: child, bereavement-support: key-worker } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: self-inflicted, factor-area: social, bereavement-support: other } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: trauma, factor-area: physical, bereavement-support: declined } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: malignancy, factor-area: services, bereavement-support: not-offered } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: acute, factor-area: child, bereavement-support: key-worker } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: chronic, factor-area: social, bereavement-support: other } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: congenital, factor-area: physical, bereavement-support: declined } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: perinatal, factor-area: services, bereavement-support: not-offered } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: infection, factor-area: child, bereavement-support: key-worker } } }
+      - { when: { decide: modifiable-factors, option: found, present: [child-death/public-health, child-death/health, child-death/police], answers: { death-category: sudden, factor-area: social, bereavement-support: other } } }
+
 # Professional differences
 
   difference-raised:
@@ -1924,6 +2540,23 @@ examples:
       - { when: { appoint: ann, agency: bucks-fire, post: chief-superintendent }, then: { refused: [rule] } }
       - { when: { appoint: ann, agency: bucks-fire, post: mkuh-head-of-safeguarding }, then: { refused: [rule] } }
 
+  senior-posts-are-in-their-agencies:
+    name: The partners' senior roles can only be held by their own staff
+    rows:
+      - { when: { appoint: ann, agency: bucks-fire, post: mkcc-chief-executive }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: director-children }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: csp-chair }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: icb-chair }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: icb-chief-executive }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: icb-chief-nurse }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: icb-lead-children }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: icb-lead-adults }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: chief-constable }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: police-area-commander }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: detective-chief-inspector }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: detective-inspector }, then: { refused: [rule] } }
+      - { when: { appoint: ann, agency: bucks-fire, post: council-leader, answers: { chairs-scrutiny: no } }, then: { refused: [rule] } }
+
   what-the-panel-is-recommended-to-be:
     name: The panel's recommended quorum is one member from each partner, in person or online
     review: child-rapid-review
@@ -1957,6 +2590,26 @@ examples:
       - { when: { appoint: ann, agency: mkcc, post: director-adults, answers: { seniority: manager } }, then: { refused: [MK-A-06] } }
       - { name: Another system need not answer, when: { appoint: ann, agency: tvp, seat: police, body: child-death } }
 
+  seniority-on-each-group:
+    name: A manager below senior level cannot sit on the partnership or on the Review, Assurance or Child Death Group
+    rules: [MK-A-06, MK-A-17]
+    rows:
+      - { when: { appoint: ann, agency: tvp, seat: police, body: review-group, answers: { seniority: senior-manager } } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: review-group, answers: { seniority: manager } }, then: { refused: [MK-A-17] } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: review-group, answers: { seniority: other } }, then: { refused: [MK-A-17] } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: assurance, answers: { seniority: senior-manager } } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: assurance, answers: { seniority: manager } }, then: { refused: [MK-A-17] } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: assurance, answers: { seniority: other } }, then: { refused: [MK-A-17] } }
+      - { when: { appoint: ann, agency: tvp, seat: police, body: child-death, answers: { seniority: other } }, then: { refused: [MK-A-17] } }
+      - { when: { appoint: ann, agency: bucks-fire, seat: fire, body: mktsp, answers: { seniority: other } }, then: { refused: [MK-A-06] } }
+
+  seats-on-assurance-and-delivery:
+    name: Members of the Assurance and Delivery Groups come from the agency they represent
+    rules: [MK-A-13, MK-A-14]
+    rows:
+      - { when: { appoint: ann, agency: bucks-fire, seat: police, body: assurance }, then: { refused: [MK-A-13] } }
+      - { when: { appoint: ann, agency: bucks-fire, seat: police, body: delivery }, then: { refused: [MK-A-14] } }
+
   a-voting-members-deputy:
     name: A voting member's deputy is senior enough and briefed
     rules: [MK-A-22]
@@ -1964,6 +2617,13 @@ examples:
       - { when: { appoint: ann, agency: icb, deputy for: health, body: csp, answers: { seniority: manager, briefing: given } } }
       - { when: { appoint: ann, agency: icb, deputy for: health, body: csp, answers: { seniority: other, briefing: given } }, then: { refused: [MK-A-22] } }
       - { when: { appoint: ann, agency: icb, deputy for: health, body: csp, answers: { seniority: manager, briefing: none } }, then: { refused: [MK-A-22] } }
+
+  briefing-is-for-deputies:
+    name: A deputy can be briefed later, and the conditions for deputies do not apply to members
+    rules: [MK-A-22]
+    rows:
+      - { when: { appoint: ann, agency: icb, deputy for: health, body: csp, answers: { seniority: senior-manager, briefing: planned } } }
+      - { when: { appoint: ann, agency: icb, seat: health, body: csp, answers: { seniority: other, briefing: none } } }
 
   a-councillors-substitute:
     name: Notice of a councillor's substitute must be given before the meeting starts; other deputies need no notice
@@ -1992,6 +2652,37 @@ examples:
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: internal-review } } }
       - { facts: { subject: child }, when: { by: mkuh, refer: child-rapid-review, answers: { identified-through: other } } }
       - { facts: { subject: adult }, when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: adult-risk-management } } }
+
+  where-an-adults-case-is-identified:
+    name: An adult's referral can name any of the same routes
+    rules: [MK-F-10, MK-E-12]
+    facts: { subject: adult }
+    rows:
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: strategy-meeting } } }
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: gold-silver } } }
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: action-after-learning } } }
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: iopc } } }
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: nhse } } }
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: patient-safety } } }
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: internal-review } } }
+      - { when: { by: mkuh, refer: adult-rapid-review, answers: { identified-through: other } } }
+
+  front-sheet-questions:
+    name: A referral can say how people are being kept safe and which proceedings are under way
+    rules: [MK-F-10]
+    rows:
+      - { facts: { subject: child }, when: { by: tvp, refer: child-rapid-review, answers: { present-safety: The family is with relatives., parallel-proceedings: A police investigation. } } }
+      - { facts: { subject: adult }, when: { by: tvp, refer: adult-rapid-review, answers: { present-safety: The family is with relatives., parallel-proceedings: A police investigation. } } }
+      - { facts: { domestic-death: yes, dhr-route: police-notice }, when: { by: tvp, refer: domestic-homicide-rapid-review, answers: { present-safety: The family is with relatives., parallel-proceedings: A police investigation. } } }
+
+  answers-for-the-national-panel:
+    name: The panel can answer the further questions for its report to the national Panel
+    rules: [MK-I-01]
+    from: child-referred
+    given: [{ at: 2026-03-17, reach: recommendation }]
+    rows:
+      - { when: { decide: recommendation, option: lcspr, present: [director-children, icb-chief-nurse, detective-inspector], answers: { children-safe: They are with relatives., national-review: No. The issues are local., more-learning: How the agencies shared information. } }, then: { steps: { recommendation: met } } }
+      - { when: { decide: recommendation, option: cle, present: [director-children, icb-chief-nurse, detective-inspector], without: [improvements, recurrent-themes, agencies-together, panel-suggested] }, then: { marked: { note: [MK-J-03] } } }
 
   each-agency-answers:
     name: An agency returns its information, sends a nil return or confirms that it was not involved
@@ -2134,6 +2825,173 @@ examples:
       - { when: { at: 2024-11-04, fulfil: { review-highlights: 2024-10-07 } }, then: { duties: { review-highlights: kept, assurance-highlights: by 2024-12-31, delivery-highlights: by 2024-12-31, child-death-highlights: by 2024-12-31 } } }
       - { when: { at: 2025-01-06, fulfil: { assurance-highlights: 2024-10-07, delivery-highlights: 2024-10-07, child-death-highlights: 2024-10-07 } }, then: { duties: { review-highlights: "missed 2024-12-31, by 2025-03-31", assurance-highlights: by 2025-03-31, delivery-highlights: by 2025-03-31, child-death-highlights: by 2025-03-31 } } }
 
+  yearly-duties-of-the-partnership:
+    name: The partnership agrees its contributions and priorities each year
+    rules: [MK-R-01, MK-U-04]
+    rows:
+      - { when: { at: 2025-08-04, fulfil: { yearly-contributions: 2024-12-02, strategic-priorities: 2024-12-02 } }, then: { duties: { yearly-contributions: by 2025-12-31, strategic-priorities: by 2025-12-31 } } }
+      - { when: { at: 2025-08-04, fulfil: { yearly-contributions: 2025-07-01, strategic-priorities: 2025-07-01 } }, then: { duties: { yearly-contributions: kept, strategic-priorities: kept } } }
+
+  yearly-duties-of-assurance:
+    name: The Assurance Group hears about serious violence, domestic abuse and rough sleeping each year
+    rules: [MK-Q-12, MK-Q-13]
+    rows:
+      - { when: { at: 2025-08-04, fulfil: { serious-violence-update: 2024-12-02, domestic-abuse-update: 2024-12-02, rough-sleeping-assurance: 2024-12-02 } }, then: { duties: { serious-violence-update: by 2025-12-31, domestic-abuse-update: by 2025-12-31, rough-sleeping-assurance: by 2025-12-31 } } }
+      - { when: { at: 2025-08-04, fulfil: { serious-violence-update: 2025-07-01, domestic-abuse-update: 2025-07-01, rough-sleeping-assurance: 2025-07-01 } }, then: { duties: { serious-violence-update: kept, domestic-abuse-update: kept, rough-sleeping-assurance: kept } } }
+
+  yearly-duties-of-delivery:
+    name: The Delivery Group reviews restraint, completes the Section 11 audit and produces the annual report each year
+    rules: [MK-Q-09, MK-T-02, MK-U-03]
+    rows:
+      - { when: { at: 2025-08-04, fulfil: { restraint-reviewed: 2024-12-02, section-11: 2024-12-02, annual-report: 2024-12-02 } }, then: { duties: { restraint-reviewed: by 2025-12-31, section-11: by 2025-12-31, annual-report: by 2025-12-31 } } }
+      - { when: { at: 2025-08-04, fulfil: { restraint-reviewed: 2025-07-01, section-11: 2025-07-01, annual-report: 2025-07-01 } }, then: { duties: { restraint-reviewed: kept, section-11: kept, annual-report: kept } } }
+
+  yearly-report-on-child-deaths:
+    name: The Child Death Group reports each year
+    rules: [MK-Q-14]
+    rows:
+      - { when: { at: 2025-08-04, fulfil: { child-death-report: 2024-12-02 } }, then: { duties: { child-death-report: by 2025-12-31 } } }
+      - { when: { at: 2025-08-04, fulfil: { child-death-report: 2025-07-01 } }, then: { duties: { child-death-report: kept } } }
+
+  one-to-ones:
+    name: The scrutineer holds one-to-one meetings each quarter
+    rules: [MK-Q-06]
+    rows:
+      - { when: { at: 2024-11-04, fulfil: { scrutineer-one-to-ones: 2024-10-07 } }, then: { duties: { scrutineer-one-to-ones: kept } } }
+      - { when: { at: 2025-01-06, fulfil: { scrutineer-one-to-ones: 2024-10-07 } }, then: { duties: { scrutineer-one-to-ones: by 2025-03-31 } } }
+
+  review-highlight-report-written:
+    name: The Review Group attaches its highlight report before the partnership receives it
+    rules: [MK-N-10]
+    review: review-highlight-report
+    given: [{ at: 2026-03-02, by: review-group/health, refer: review-highlight-report }]
+    rows:
+      - { then: { steps: { written: open, received: waits } } }
+      - { when: { by: review-group/health, do: written, without: period-report }, then: { refused: [MK-N-10] } }
+      - { when: { by: education, do: written }, then: { refused: [MK-N-10] } }
+
+  review-highlight-report-received:
+    name: The partnership receives the Review Group's highlight report or sends it back
+    rules: [MK-N-10]
+    review: review-highlight-report
+    given:
+      - { at: 2026-03-02, by: review-group/health, refer: review-highlight-report }
+      - { by: review-group/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: met, received: met } } }
+      - { when: { decide: received, option: amend, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: open, received: waits } } }
+      - { when: { by: education, decide: received, option: received }, then: { refused: [MK-N-10] } }
+
+  review-highlight-report-version:
+    name: The decision on the Review Group's highlight report names a version that was attached
+    rules: [MK-N-10]
+    review: review-highlight-report
+    given:
+      - { at: 2026-03-02, by: review-group/health, refer: review-highlight-report }
+      - { by: review-group/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 1 } } }
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 2 } }, then: { refused: [input] } }
+
+  assurance-highlight-report-written:
+    name: The Assurance Group attaches its highlight report before the partnership receives it
+    rules: [MK-N-10]
+    review: assurance-highlight-report
+    given: [{ at: 2026-03-02, by: assurance/health, refer: assurance-highlight-report }]
+    rows:
+      - { then: { steps: { written: open, received: waits } } }
+      - { when: { by: assurance/health, do: written, without: period-report }, then: { refused: [MK-N-10] } }
+      - { when: { by: education, do: written }, then: { refused: [MK-N-10] } }
+
+  assurance-highlight-report-received:
+    name: The partnership receives the Assurance Group's highlight report or sends it back
+    rules: [MK-N-10]
+    review: assurance-highlight-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: assurance-highlight-report }
+      - { by: assurance/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: met, received: met } } }
+      - { when: { decide: received, option: amend, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: open, received: waits } } }
+      - { when: { by: education, decide: received, option: received }, then: { refused: [MK-N-10] } }
+
+  assurance-highlight-report-version:
+    name: The decision on the Assurance Group's highlight report names a version that was attached
+    rules: [MK-N-10]
+    review: assurance-highlight-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: assurance-highlight-report }
+      - { by: assurance/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 1 } } }
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 2 } }, then: { refused: [input] } }
+
+  delivery-highlight-report-written:
+    name: The Delivery Group attaches its highlight report before the partnership receives it
+    rules: [MK-N-10]
+    review: delivery-highlight-report
+    given: [{ at: 2026-03-02, by: delivery/health, refer: delivery-highlight-report }]
+    rows:
+      - { then: { steps: { written: open, received: waits } } }
+      - { when: { by: delivery/health, do: written, without: period-report }, then: { refused: [MK-N-10] } }
+      - { when: { by: education, do: written }, then: { refused: [MK-N-10] } }
+
+  delivery-highlight-report-received:
+    name: The partnership receives the Delivery Group's highlight report or sends it back
+    rules: [MK-N-10]
+    review: delivery-highlight-report
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: delivery-highlight-report }
+      - { by: delivery/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: met, received: met } } }
+      - { when: { decide: received, option: amend, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: open, received: waits } } }
+      - { when: { by: education, decide: received, option: received }, then: { refused: [MK-N-10] } }
+
+  delivery-highlight-report-version:
+    name: The decision on the Delivery Group's highlight report names a version that was attached
+    rules: [MK-N-10]
+    review: delivery-highlight-report
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: delivery-highlight-report }
+      - { by: delivery/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 1 } } }
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 2 } }, then: { refused: [input] } }
+
+  child-death-highlight-report-written:
+    name: The Child Death Group attaches its highlight report before the partnership receives it
+    rules: [MK-N-10]
+    review: child-death-highlight-report
+    given: [{ at: 2026-03-02, by: child-death/health, refer: child-death-highlight-report }]
+    rows:
+      - { then: { steps: { written: open, received: waits } } }
+      - { when: { by: child-death/health, do: written, without: period-report }, then: { refused: [MK-N-10] } }
+      - { when: { by: education, do: written }, then: { refused: [MK-N-10] } }
+
+  child-death-highlight-report-received:
+    name: The partnership receives the Child Death Group's highlight report or sends it back
+    rules: [MK-N-10]
+    review: child-death-highlight-report
+    given:
+      - { at: 2026-03-02, by: child-death/health, refer: child-death-highlight-report }
+      - { by: child-death/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: met, received: met } } }
+      - { when: { decide: received, option: amend, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { written: open, received: waits } } }
+      - { when: { by: education, decide: received, option: received }, then: { refused: [MK-N-10] } }
+
+  child-death-highlight-report-version:
+    name: The decision on the Child Death Group's highlight report names a version that was attached
+    rules: [MK-N-10]
+    review: child-death-highlight-report
+    given:
+      - { at: 2026-03-02, by: child-death/health, refer: child-death-highlight-report }
+      - { by: child-death/health, do: written }
+    rows:
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 1 } } }
+      - { when: { decide: received, option: received, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], answers: { period-report: 2 } }, then: { refused: [input] } }
+
 # A death in care that does not lead to a review
 
   death-in-care-referred:
@@ -2210,6 +3068,41 @@ examples:
       - { by: cnwl, do: agency-information, answer: return, answers: { chronology: [{ day: 2025-09-01, event: A first visit. }] } }
     then: { entries: { exercise-chronology: [cnwl 2025-09-01, tvp 2025-11-20] } }
 
+  child-full-chronology-entry:
+    name: A chronology entry for a child's review can give the time, source and outcome, whether the person was seen and whether it is a key event
+    rules: [MK-L-01, MK-L-05, MK-M-05]
+    from: child-referred
+    given: [{ at: 2026-03-03, do: threshold-agreement, answer: strategy-meeting }, { involve: [tvp] }]
+    rows:
+      - { then: { steps: { papers-sent: waits } } }
+      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { child-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
+
+  adult-full-chronology-entry:
+    name: A chronology entry for an adult's review can give the time, source and outcome, whether the person was seen and whether it is a key event
+    rules: [MK-L-01, MK-L-05, MK-M-05]
+    from: adult-referred
+    given: [{ involve: [tvp] }]
+    rows:
+      - { then: { steps: { papers-sent: waits } } }
+      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { adult-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
+
+  death-full-chronology-entry:
+    name: A chronology entry for a domestic homicide review can give the time, source and outcome, whether the person was seen and whether it is a key event
+    rules: [MK-L-01, MK-L-05, MK-M-05]
+    from: death-referred
+    given: [{ involve: [tvp] }]
+    rows:
+      - { then: { steps: { papers-sent: waits } } }
+      - { when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }, then: { entries: { death-chronology: [tvp 2025-11-20] }, steps: { papers-sent: open } } }
+
+  exercise-full-chronology-entry:
+    name: A chronology entry for a learning exercise can give the same details
+    rules: [MK-L-01, MK-L-05]
+    from: exercise-accepted
+    given: [{ involve: [tvp] }]
+    when: { by: tvp, do: agency-information, answer: return, answers: { what-is-known: Two calls came in., chronology: [{ day: 2025-11-20, time: "14:30", source: Call log, event: A call came in., meaning: An officer visited., subject-seen: yes, key-event: no }] } }
+    then: { entries: { exercise-chronology: [tvp 2025-11-20] } }
+
   of-value-to-the-partnership:
     name: After a single-agency review, the agency says whether the partnership can learn from it, and its report is then presented
     rules: [MK-F-13, MK-F-14]
@@ -2223,6 +3116,20 @@ examples:
       - { when: { by: mkuh, do: threshold-considered, answer: not-met, without: of-value }, then: { refused: [MK-F-13] } }
       - { when: { by: mkuh, do: threshold-considered, answer: not-met, answers: { of-value: yes } }, then: { steps: { presented: open }, tells: { presented: [Assurance Group] } } }
       - { when: { by: mkuh, do: threshold-considered, answer: statutory-review, without: of-value }, then: { steps: { presented: open } } }
+
+  single-agency-report-presented:
+    name: The team records that a single-agency report was presented, or that it was not needed
+    rules: [MK-F-12, MK-F-14]
+    review: single-agency-learning
+    facts: { subject: adult }
+    given:
+      - { at: 2026-03-02, by: mkuh, refer: single-agency-learning }
+      - { involve: [mkuh] }
+      - { by: mkuh, do: threshold-considered, answer: learning-exercise }
+    rows:
+      - { when: { do: presented, answer: presented }, then: { steps: { presented: met } } }
+      - { when: { do: presented, answer: not-needed }, then: { steps: { presented: met } } }
+      - { when: { by: mkuh, do: referred-on }, then: { steps: { referred-on: met } } }
 
   referrer-hears-from-the-chair:
     name: The chair replies to the agency that referred a case for a learning exercise, whether or not it is accepted
@@ -2281,6 +3188,35 @@ examples:
     when: { do: learning }
     then: { steps: { progress-reported: not asked, practice-tested: not asked } }
 
+  child-plan-accepted:
+    name: Owners are asked to accept actions from a child's review only if there is a plan
+    rules: [MK-N-11]
+    from: report-signed-off
+    given: [{ add: [recommendation, action] }]
+    rows:
+      - { then: { steps: { actions-accepted: waits } } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { actions-accepted: open } } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { actions-accepted: not asked } } }
+
+  child-progress-every-three-months:
+    name: Progress after a child's review is first due three months after the plan is handed over
+    rules: [MK-N-04]
+    from: report-signed-off
+    given: [{ reach: learning }]
+    when: { at: 2026-05-12, do: learning }
+    then: { due: { MK-N-04: 2026-08-12 } }
+
+  child-practice-unchanged:
+    name: If practice is unchanged after a child's review, the Assurance Group decides what to do and says why
+    rules: [MK-I-12]
+    from: report-signed-off
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police], without: response-reasons }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
+
   adult-plan-is-smart:
     name: After an adult's review, each action has an owner, a measure and a due date, and the Review Group agrees the plan
     rules: [MK-N-01, MK-N-08]
@@ -2326,6 +3262,35 @@ examples:
     given: [{ decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, { by: review-group/health, do: learning-bulletin }]
     when: { do: learning }
     then: { steps: { progress-reported: not asked, practice-tested: not asked } }
+
+  adult-plan-accepted:
+    name: Owners are asked to accept actions from an adult's review only if there is a plan
+    rules: [MK-N-11]
+    from: adult-report-signed-off
+    given: [{ add: [recommendation, action] }]
+    rows:
+      - { then: { steps: { actions-accepted: waits } } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { actions-accepted: open } } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { actions-accepted: not asked } } }
+
+  adult-progress-every-three-months:
+    name: Progress after an adult's review is first due three months after the plan is handed over
+    rules: [MK-N-04]
+    from: adult-report-signed-off
+    given: [{ reach: learning }]
+    when: { at: 2026-05-12, do: learning }
+    then: { due: { MK-N-04: 2026-08-12 } }
+
+  adult-practice-unchanged:
+    name: If practice is unchanged after an adult's review, the Assurance Group decides what to do and says why
+    rules: [MK-I-12]
+    from: adult-report-signed-off
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police], without: response-reasons }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
 
   death-plan-is-smart:
     name: After a domestic homicide review, each action has an owner, a measure and a due date, and the Review Group agrees the plan
@@ -2373,6 +3338,35 @@ examples:
     when: { do: learning }
     then: { steps: { progress-reported: not asked, practice-tested: not asked, dasp-reports: not asked } }
 
+  death-plan-accepted:
+    name: Owners are asked to accept actions from a domestic homicide review only if there is a plan
+    rules: [MK-N-11]
+    from: death-report-signed-off
+    given: [{ add: [recommendation, action] }]
+    rows:
+      - { then: { steps: { actions-accepted: waits } } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { actions-accepted: open } } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { actions-accepted: not asked } } }
+
+  death-progress-every-three-months:
+    name: Progress after a domestic homicide review is first due three months after the plan is handed over
+    rules: [MK-N-04]
+    from: death-report-signed-off
+    given: [{ reach: learning }]
+    when: { at: 2026-05-12, do: learning }
+    then: { due: { MK-N-04: 2026-08-12 } }
+
+  death-practice-unchanged:
+    name: If practice is unchanged after a domestic homicide review, the Assurance Group decides what to do and says why
+    rules: [MK-I-12]
+    from: death-report-signed-off
+    given: [{ add: unchanged result }]
+    rows:
+      - { then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police], without: response-reasons }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
+
   actions-with-the-domestic-abuse-board:
     name: The domestic abuse board reports to the Delivery Group on the actions that sit with it
     rules: [MK-N-06, MK-N-07, MK-A-37]
@@ -2381,6 +3375,25 @@ examples:
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: yes } }, then: { steps: { dasp-reports: open }, tells: { dasp-reports: [Delivery Group] } } }
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: no } }, then: { steps: { dasp-reports: not asked } } }
       - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: actions-with-dasp }, then: { refused: [MK-N-08] } }
+
+  domestic-abuse-board-reports:
+    name: The domestic abuse board first reports three months after the plan is agreed, and only if it holds actions
+    rules: [MK-N-06, MK-N-07]
+    from: death-report-signed-off
+    given: [{ at: 2026-05-05, add: [recommendation, action] }]
+    rows:
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], answers: { actions-with-dasp: yes } }, then: { due: { MK-N-07: 2026-08-05 } } }
+      - { when: { decide: action-plan, option: signed-off, present: [review-group/council-adults, review-group/health, review-group/police], without: actions-with-dasp }, then: { steps: { dasp-reports: not asked } } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police], without: actions-with-dasp }, then: { steps: { dasp-reports: not asked } } }
+
+  domestic-abuse-board-without-a-plan:
+    name: The domestic abuse board has nothing to report until there is a plan
+    rules: [MK-N-07]
+    from: death-report-signed-off
+    given: [{ facts: { actions-with-dasp: yes } }]
+    rows:
+      - { then: { steps: { dasp-reports: waits } } }
+      - { when: { decide: action-plan, option: no-actions, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { dasp-reports: not asked } } }
 
   owners-accept-their-actions:
     name: Once the plan is agreed, the owner of each action accepts it
@@ -2416,6 +3429,22 @@ examples:
       - { when: { by: safeguarding-scrutineer, do: scrutineer-view }, then: { steps: { scrutineer-view: met } } }
       - { when: { by: cnwl, do: scrutineer-view }, then: { refused: [MK-J-05] } }
 
+  scrutineer-view-only-if-unresolved:
+    name: The scrutineer's view is not needed if the representatives resolve the difference
+    rules: [MK-J-05]
+    from: difference-raised
+    given: [{ do: senior-management, answer: not-resolved }]
+    when: { by: mktsp/mental-health, do: representative, answer: resolved }
+    then: { steps: { scrutineer-view: not asked } }
+
+  scrutineer-view-in-words:
+    name: The scrutineer's view must be written down
+    rules: [MK-J-05]
+    from: difference-raised
+    given: [{ reach: scrutineer-view }]
+    when: { do: scrutineer-view, without: scrutineer-advice }
+    then: { refused: [MK-J-05] }
+
   family-is-engaged:
     name: A review names one family contact, and shows each relative the report
     rules: [MK-B-10, MK-S-01]
@@ -2425,6 +3454,15 @@ examples:
       - { then: { steps: { family-contact-named: open, family-shown-report: open, family-told-date: waits } } }
       - { when: { do: family-contact-named }, then: { steps: { family-contact-named: met } } }
       - { when: { contact: family-shown-report, with: second, result: could not be reached }, then: { steps: { family-shown-report: met } } }
+
+  promise-to-the-family:
+    name: A promise to the family is due on the date agreed with them
+    rules: [MK-S-01]
+    from: child-referred
+    given: [{ add: family member }]
+    rows:
+      - { then: { steps: { family-promises: not asked } } }
+      - { when: { add: promise }, then: { steps: { family-promises: open }, due: { MK-S-01: 2026-03-09 } } }
 
   impact-is-checked:
     name: A completed action is checked, and goes back to the group if practice is unchanged
@@ -2444,6 +3482,25 @@ examples:
     when: { do: recommendations-listed }
     then: { steps: { partners-respond: open, progress-reported: waits } }
 
+  scrutiny-progress:
+    name: Progress is first due three months after the partners respond to the scrutineer's recommendations
+    rules: [MK-O-09]
+    review: scrutiny-learning
+    given: [{ refer: scrutiny-learning }, { do: recommendations-listed }]
+    when: { at: 2026-04-15, decide: partners-respond, option: agreed, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }
+    then: { steps: { progress-reported: open }, due: { MK-O-09: 2026-07-15 } }
+
+  scrutiny-practice-unchanged:
+    name: If practice is unchanged after a scrutiny exercise, the partnership decides what to do and says why
+    rules: [MK-O-09]
+    review: scrutiny-learning
+    given: [{ refer: scrutiny-learning }, { reach: progress-reported }, { add: unchanged result }]
+    rows:
+      - { then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: response-reasons }, then: { marked: { note: [MK-C-01, MK-O-09] } } }
+
   exercise-plan-followed:
     name: After a learning exercise, progress is reported only if there is a plan
     rules: [MK-N-04, MK-I-12]
@@ -2462,6 +3519,35 @@ examples:
       - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { refused: [MK-I-12] } }
       - { when: { by: delivery/health, do: progress-reported }, then: { steps: { practice-tested: open } } }
 
+  exercise-plan-accepted:
+    name: After a learning exercise, owners accept their actions and progress is due three months after the handover
+    rules: [MK-N-04, MK-N-11]
+    from: exercise-accepted
+    given: [{ reach: learning }, { add: [recommendation, action] }]
+    rows:
+      - { when: { at: 2026-05-12, do: learning, answer: plan }, then: { steps: { actions-accepted: open }, due: { MK-N-04: 2026-08-12 } } }
+      - { when: { do: learning, answer: no-plan }, then: { steps: { actions-accepted: not asked } } }
+
+  exercise-testing-recorded:
+    name: After a learning exercise, the Assurance Group records what will be tested, and how
+    rules: [MK-I-12]
+    from: exercise-accepted
+    given: [{ reach: practice-tested }]
+    rows:
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { practice-tested: met } } }
+      - { when: { decide: practice-tested, option: decided, present: [assurance/council-adults, assurance/health, assurance/police], without: what-is-tested }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
+
+  exercise-practice-unchanged:
+    name: If practice is unchanged after a learning exercise, the Assurance Group decides what to do and says why
+    rules: [MK-I-12]
+    from: exercise-accepted
+    given: [{ reach: progress-reported }, { add: unchanged result }]
+    rows:
+      - { then: { steps: { impact-checked: met, recommendation-reconsidered: open } } }
+      - { when: { decide: recommendation-reconsidered, option: further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { recommendation-reconsidered: met } } }
+      - { when: { decide: recommendation-reconsidered, option: no-further-action, present: [assurance/council-adults, assurance/health, assurance/police], without: response-reasons }, then: { marked: { note: [MK-C-08, MK-I-12] } } }
+
   risk-opened:
     name: A member of the Assurance Group adds a risk, which is due for review on the date given
     rules: [MK-Q-10]
@@ -2479,6 +3565,71 @@ examples:
       - { when: { decide: next-step, option: escalate }, then: { steps: { escalation: open } } }
       - { when: { decide: next-step, option: close }, then: { steps: { escalation: not asked } } }
 
+  assurance-risk-described:
+    name: A risk on the Assurance Group's register has an owner, scores from 1 to 5, controls and a review date
+    rules: [MK-Q-10]
+    review: assurance-risk
+    rows:
+      - { when: { by: assurance/health, refer: assurance-risk, without: risk-description }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: assurance-risk, without: risk-owner }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: assurance-risk, without: likelihood }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: assurance-risk, without: severity }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: assurance-risk, without: controls }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: assurance-risk, without: next-review }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: assurance-risk, answers: { likelihood: 1, severity: 5 } } }
+      - { when: { by: assurance/health, refer: assurance-risk, answers: { likelihood: 2, severity: 4 } } }
+      - { when: { by: assurance/health, refer: assurance-risk, answers: { likelihood: 3, severity: 3 } } }
+      - { when: { by: assurance/health, refer: assurance-risk, answers: { likelihood: 4, severity: 2 } } }
+      - { when: { by: assurance/health, refer: assurance-risk, answers: { likelihood: 5, severity: 1 } } }
+      - { when: { by: assurance/health, refer: assurance-risk, answers: { related-cases: MK-2026-0001 } } }
+      - { when: { by: education, refer: assurance-risk }, then: { refused: [MK-Q-10] } }
+
+  assurance-risk-scored-again:
+    name: The Assurance Group scores a risk again, and updates its controls and review date
+    rules: [MK-Q-10]
+    review: assurance-risk
+    given: [{ at: 2026-03-02, by: assurance/health, refer: assurance-risk, answers: { next-review: 2026-06-30 } }]
+    rows:
+      - { then: { steps: { rescore: open, next-step: waits, escalation: waits }, due: { MK-Q-10: 2026-06-30 } } }
+      - { when: { by: assurance/health, do: rescore, without: likelihood }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, do: rescore, without: severity }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, do: rescore, without: controls }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, do: rescore, without: next-review }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, do: rescore, answers: { likelihood: 1, severity: 5 } } }
+      - { when: { by: assurance/health, do: rescore, answers: { likelihood: 2, severity: 4 } } }
+      - { when: { by: assurance/health, do: rescore, answers: { likelihood: 3, severity: 3 } } }
+      - { when: { by: assurance/health, do: rescore, answers: { likelihood: 4, severity: 2 } } }
+      - { when: { by: assurance/health, do: rescore, answers: { likelihood: 5, severity: 1 } } }
+      - { when: { by: education, do: rescore }, then: { refused: [MK-Q-10] } }
+
+  assurance-risk-next-step:
+    name: The chair of the Assurance Group gives reasons for escalating or closing a risk, but not for keeping it
+    rules: [MK-Q-10]
+    review: assurance-risk
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: assurance-risk, answers: { next-review: 2026-06-30 } }
+      - { by: assurance/health, do: rescore, answers: { next-review: 2026-09-30 } }
+    rows:
+      - { when: { decide: next-step, option: keep, without: risk-reasons }, then: { steps: { rescore: open, next-step: waits } } }
+      - { when: { decide: next-step, option: escalate, without: risk-reasons }, then: { refused: [MK-Q-10] } }
+      - { when: { decide: next-step, option: close, without: risk-reasons }, then: { refused: [MK-Q-10] } }
+      - { when: { decide: next-step, option: escalate }, then: { steps: { escalation: open } } }
+      - { when: { decide: next-step, option: close }, then: { steps: { escalation: not asked } } }
+      - { when: { by: assurance/health, decide: next-step, option: close }, then: { refused: [MK-Q-10] } }
+
+  assurance-risk-with-the-partnership:
+    name: The partnership gives its direction on a risk escalated by the Assurance Group, and returns or closes it
+    rules: [MK-Q-10]
+    review: assurance-risk
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: assurance-risk, answers: { next-review: 2026-06-30 } }
+      - { by: assurance/health, do: rescore, answers: { next-review: 2026-09-30 } }
+      - { decide: next-step, option: escalate }
+    rows:
+      - { when: { decide: escalation, option: back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: risk-direction }, then: { refused: [MK-Q-10] } }
+      - { when: { decide: escalation, option: back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { rescore: open, escalation: waits } } }
+      - { when: { decide: escalation, option: close, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { rescore: met, escalation: met } } }
+
   data-set-returned:
     name: Each agency returns its figures for the quarter, and the Assurance Group considers them
     rules: [MK-Q-10]
@@ -2492,6 +3643,44 @@ examples:
       - { when: { by: probation, do: figures, answers: { child-concerns: 12, adult-concerns: none } }, then: { steps: { figures: met, figures-considered: open } } }
       - { when: { by: probation, do: figures, without: child-concerns }, then: { refused: [MK-Q-10] } }
 
+  data-set-opened:
+    name: The data set names its quarter and the date that figures are due
+    rules: [MK-Q-10]
+    review: partnership-data-set
+    rows:
+      - { when: { by: assurance/health, refer: partnership-data-set, without: quarter-ended-on }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: partnership-data-set, without: figures-due }, then: { refused: [MK-Q-10] } }
+      - { when: { by: assurance/health, refer: partnership-data-set }, then: { steps: { figures-requested: open, figures: waits, figures-considered: waits } } }
+
+  data-set-measures:
+    name: An agency answers all four measures, and can explain any change
+    rules: [MK-Q-10]
+    review: partnership-data-set
+    given:
+      - { at: 2026-04-02, by: assurance/health, refer: partnership-data-set, answers: { quarter-ended-on: 2026-03-31, figures-due: 2026-04-30 } }
+      - { involve: [probation] }
+      - { do: figures-requested }
+    rows:
+      - { when: { by: probation, do: figures, without: adult-concerns }, then: { refused: [MK-Q-10] } }
+      - { when: { by: probation, do: figures, without: escalations }, then: { refused: [MK-Q-10] } }
+      - { when: { by: probation, do: figures, without: staff-trained }, then: { refused: [MK-Q-10] } }
+      - { when: { by: probation, do: figures, answers: { figures-explained: A new team started. } }, then: { drawn: { quarterly-figures: [referral icb, figures probation] } } }
+
+  data-set-considered:
+    name: The Assurance Group says what the figures show only when it notes them
+    rules: [MK-Q-10]
+    review: partnership-data-set
+    given:
+      - { at: 2026-04-02, by: assurance/health, refer: partnership-data-set, answers: { quarter-ended-on: 2026-03-31, figures-due: 2026-04-30 } }
+      - { involve: [probation] }
+      - { do: figures-requested }
+      - { by: probation, do: figures }
+    rows:
+      - { when: { decide: figures-considered, option: noted, present: [assurance/council-adults, assurance/health, assurance/police], without: figures-conclusions }, then: { refused: [MK-Q-10] } }
+      - { when: { decide: figures-considered, option: noted, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { figures: met, figures-considered: met } } }
+      - { then: { options: { figures-considered: [noted, repeat] } } }
+      - { when: { decide: figures-considered, option: repeat, present: [assurance/council-adults, assurance/health, assurance/police], without: figures-conclusions } }
+
   delivery-risk-opened:
     name: The Delivery Group's register says whether a risk is an emerging vulnerability
     rules: [MK-Q-15, MK-U-12]
@@ -2500,6 +3689,72 @@ examples:
       - { when: { by: delivery/police, refer: delivery-risk, answers: { risk-kind: emerging } }, then: { steps: { rescore: open } } }
       - { when: { by: delivery/police, refer: delivery-risk, without: risk-kind }, then: { refused: [MK-U-12] } }
       - { when: { by: review-group/police, refer: delivery-risk }, then: { refused: [MK-Q-15] } }
+
+  delivery-risk-described:
+    name: A risk on the Delivery Group's register has an owner, scores from 1 to 5, controls and a review date
+    rules: [MK-Q-15, MK-U-12]
+    review: delivery-risk
+    rows:
+      - { when: { by: delivery/health, refer: delivery-risk, without: risk-description }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, refer: delivery-risk, without: risk-owner }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, refer: delivery-risk, without: likelihood }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, refer: delivery-risk, without: severity }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, refer: delivery-risk, without: controls }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, refer: delivery-risk, without: next-review }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, refer: delivery-risk, answers: { likelihood: 1, severity: 5 } } }
+      - { when: { by: delivery/health, refer: delivery-risk, answers: { likelihood: 2, severity: 4 } } }
+      - { when: { by: delivery/health, refer: delivery-risk, answers: { likelihood: 3, severity: 3 } } }
+      - { when: { by: delivery/health, refer: delivery-risk, answers: { likelihood: 4, severity: 2 } } }
+      - { when: { by: delivery/health, refer: delivery-risk, answers: { likelihood: 5, severity: 1 } } }
+      - { when: { by: delivery/health, refer: delivery-risk, answers: { related-cases: MK-2026-0001 } } }
+      - { when: { by: delivery/health, refer: delivery-risk, answers: { risk-kind: partnership } } }
+      - { when: { by: assurance/fire, refer: delivery-risk, answers: { risk-kind: rough-sleeping } } }
+
+  delivery-risk-scored-again:
+    name: The Delivery Group scores a risk again, and updates its controls and review date
+    rules: [MK-Q-15]
+    review: delivery-risk
+    given: [{ at: 2026-03-02, by: delivery/health, refer: delivery-risk, answers: { next-review: 2026-06-30 } }]
+    rows:
+      - { then: { steps: { rescore: open, next-step: waits, escalation: waits }, due: { MK-Q-15: 2026-06-30 } } }
+      - { when: { by: delivery/health, do: rescore, without: likelihood }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, do: rescore, without: severity }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, do: rescore, without: controls }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, do: rescore, without: next-review }, then: { refused: [MK-Q-15] } }
+      - { when: { by: delivery/health, do: rescore, answers: { likelihood: 1, severity: 5 } } }
+      - { when: { by: delivery/health, do: rescore, answers: { likelihood: 2, severity: 4 } } }
+      - { when: { by: delivery/health, do: rescore, answers: { likelihood: 3, severity: 3 } } }
+      - { when: { by: delivery/health, do: rescore, answers: { likelihood: 4, severity: 2 } } }
+      - { when: { by: delivery/health, do: rescore, answers: { likelihood: 5, severity: 1 } } }
+      - { when: { by: education, do: rescore }, then: { refused: [MK-Q-15] } }
+
+  delivery-risk-next-step:
+    name: The chair of the Delivery Group gives reasons for escalating or closing a risk, but not for keeping it
+    rules: [MK-Q-15]
+    review: delivery-risk
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: delivery-risk, answers: { next-review: 2026-06-30 } }
+      - { by: delivery/health, do: rescore, answers: { next-review: 2026-09-30 } }
+    rows:
+      - { when: { decide: next-step, option: keep, without: risk-reasons }, then: { steps: { rescore: open, next-step: waits } } }
+      - { when: { decide: next-step, option: escalate, without: risk-reasons }, then: { refused: [MK-Q-15] } }
+      - { when: { decide: next-step, option: close, without: risk-reasons }, then: { refused: [MK-Q-15] } }
+      - { when: { decide: next-step, option: escalate }, then: { steps: { escalation: open } } }
+      - { when: { decide: next-step, option: close }, then: { steps: { escalation: not asked } } }
+      - { when: { by: delivery/health, decide: next-step, option: close }, then: { refused: [MK-Q-15] } }
+
+  delivery-risk-with-the-partnership:
+    name: The partnership gives its direction on a risk escalated by the Delivery Group, and returns or closes it
+    rules: [MK-Q-15]
+    review: delivery-risk
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: delivery-risk, answers: { next-review: 2026-06-30 } }
+      - { by: delivery/health, do: rescore, answers: { next-review: 2026-09-30 } }
+      - { decide: next-step, option: escalate }
+    rows:
+      - { when: { decide: escalation, option: back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health], without: risk-direction }, then: { refused: [MK-Q-15] } }
+      - { when: { decide: escalation, option: back, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { rescore: open, escalation: waits } } }
+      - { when: { decide: escalation, option: close, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { rescore: met, escalation: met } } }
 
   task-group-reports:
     name: A task and finish group reports to the scrutineer by its end date
@@ -2510,6 +3765,49 @@ examples:
       - { when: { by: delivery/health, do: highlights }, then: { due: { MK-Q-07: 2026-09-30 }, tells: { end-report: [Independent Safeguarding Scrutineer] } } }
       - { when: { by: delivery/health, do: end-report }, then: { steps: { group-closure: open } } }
 
+  task-group-commissioned:
+    name: The Delivery Group gives a task and finish group a purpose, a lead and an end date
+    rules: [MK-N-12]
+    review: task-and-finish-group
+    rows:
+      - { when: { by: delivery/police, refer: task-and-finish-group, without: group-purpose }, then: { refused: [MK-N-12] } }
+      - { when: { by: delivery/police, refer: task-and-finish-group, without: group-lead }, then: { refused: [MK-N-12] } }
+      - { when: { by: delivery/police, refer: task-and-finish-group, without: group-ends }, then: { refused: [MK-N-12] } }
+      - { when: { by: delivery/police, refer: task-and-finish-group, answers: { related-cases: MK-2026-0001 } }, then: { steps: { group-closure: waits } } }
+      - { when: { by: education, refer: task-and-finish-group }, then: { refused: [MK-N-12] } }
+
+  task-group-report-contents:
+    name: A task and finish group's reports to the scrutineer cannot be empty
+    rules: [MK-Q-07]
+    review: task-and-finish-group
+    given: [{ at: 2026-03-02, by: delivery/police, refer: task-and-finish-group, answers: { group-ends: 2026-09-30 } }]
+    rows:
+      - { when: { by: delivery/police, do: highlights, without: group-progress }, then: { refused: [MK-Q-07] } }
+      - { when: { by: delivery/police, do: end-report, without: project-report }, then: { refused: [MK-Q-07] } }
+
+  task-group-closure:
+    name: A task and finish group finishes, or continues with a new end date
+    rules: [MK-N-12, MK-Q-07]
+    review: task-and-finish-group
+    given:
+      - { at: 2026-03-02, by: delivery/police, refer: task-and-finish-group, answers: { group-ends: 2026-09-30 } }
+      - { by: delivery/police, do: end-report }
+    rows:
+      - { when: { decide: group-closure, option: finished, present: [delivery/council-adults, delivery/health, delivery/police], without: group-ends }, then: { steps: { end-report: met, group-closure: met } } }
+      - { when: { decide: group-closure, option: continues, present: [delivery/council-adults, delivery/health, delivery/police], without: group-ends }, then: { refused: [MK-N-12] } }
+      - { when: { decide: group-closure, option: continues, present: [delivery/council-adults, delivery/health, delivery/police], answers: { group-ends: 2026-12-18 } }, then: { steps: { end-report: open }, due: { MK-Q-07: 2026-12-18 } } }
+
+  task-group-finished:
+    name: A group that has finished sends no more highlight reports
+    rules: [MK-N-12, MK-Q-07]
+    review: task-and-finish-group
+    given:
+      - { at: 2026-03-02, by: delivery/police, refer: task-and-finish-group, answers: { group-ends: 2026-09-30 } }
+      - { by: delivery/police, do: end-report }
+      - { decide: group-closure, option: finished, present: [delivery/council-adults, delivery/health, delivery/police] }
+    when: { by: delivery/police, do: highlights }
+    then: { refused: [MK-N-12] }
+
   inspection-monitored:
     name: The Assurance Group receives an inspection report and monitors its action plan
     rules: [MK-Q-11]
@@ -2517,6 +3815,50 @@ examples:
     given: [{ at: 2026-03-02, by: assurance/health, refer: agency-inspection }]
     when: { decide: inspection-received, option: monitor, present: [assurance/council-adults, assurance/health, assurance/police], answers: { update-due: 2026-05-29 } }
     then: { steps: { plan-update: open }, due: { MK-Q-11: 2026-05-29 } }
+
+  inspection-logged:
+    name: An inspection is logged with the inspectorate, the services inspected and the safeguarding findings
+    rules: [MK-Q-11]
+    review: agency-inspection
+    rows:
+      - { when: { by: assurance/health, refer: agency-inspection, without: inspectorate }, then: { refused: [MK-Q-11] } }
+      - { when: { by: assurance/health, refer: agency-inspection, without: inspected }, then: { refused: [MK-Q-11] } }
+      - { when: { by: assurance/health, refer: agency-inspection, without: inspection-findings }, then: { refused: [MK-Q-11] } }
+      - { when: { by: assurance/health, refer: agency-inspection, answers: { judgement: Good, inspection-address: "https://www.example.org/inspection" } } }
+      - { when: { by: education, refer: agency-inspection }, then: { refused: [MK-Q-11] } }
+
+  inspection-received:
+    name: A date for the next update is needed only if there is an action plan to monitor
+    rules: [MK-Q-11]
+    review: agency-inspection
+    given: [{ at: 2026-03-02, by: assurance/health, refer: agency-inspection }]
+    rows:
+      - { when: { decide: inspection-received, option: monitor, present: [assurance/council-adults, assurance/health, assurance/police], without: update-due }, then: { refused: [MK-Q-11] } }
+      - { when: { decide: inspection-received, option: noted, present: [assurance/council-adults, assurance/health, assurance/police], without: update-due }, then: { steps: { plan-update: not asked, plan-progress: not asked } } }
+
+  inspection-update:
+    name: An update describes progress on the inspection action plan
+    rules: [MK-Q-11]
+    review: agency-inspection
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: agency-inspection }
+      - { decide: inspection-received, option: monitor, present: [assurance/council-adults, assurance/health, assurance/police] }
+    rows:
+      - { when: { by: assurance/health, do: plan-update, without: plan-update-text }, then: { refused: [MK-Q-11] } }
+      - { then: { steps: { plan-progress: waits } } }
+
+  inspection-progress:
+    name: The Assurance Group keeps monitoring an inspection action plan until it is complete
+    rules: [MK-Q-11]
+    review: agency-inspection
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: agency-inspection }
+      - { decide: inspection-received, option: monitor, present: [assurance/council-adults, assurance/health, assurance/police] }
+      - { by: assurance/health, do: plan-update }
+    rows:
+      - { when: { decide: plan-progress, option: continues, present: [assurance/council-adults, assurance/health, assurance/police], without: update-due }, then: { refused: [MK-Q-11] } }
+      - { when: { decide: plan-progress, option: continues, present: [assurance/council-adults, assurance/health, assurance/police], answers: { update-due: 2026-07-31 } }, then: { steps: { plan-update: open }, due: { MK-Q-11: 2026-07-31 } } }
+      - { when: { decide: plan-progress, option: complete, present: [assurance/council-adults, assurance/health, assurance/police], without: update-due }, then: { steps: { plan-update: met, plan-progress: met } } }
 
   restraint-reviewed:
     name: The Delivery Group writes and approves the review of restraint
@@ -2528,6 +3870,78 @@ examples:
       - { when: { by: delivery/health, do: written, without: period-report }, then: { refused: [MK-Q-09] } }
       - { when: { by: delivery/health, do: written }, then: { steps: { approval: open } } }
 
+  restraint-review-opened:
+    name: The review of restraint has a period and a due date
+    rules: [MK-Q-09]
+    review: restraint-review
+    rows:
+      - { when: { by: delivery/health, refer: restraint-review, without: period-covered }, then: { marked: { note: [MK-Q-09] } } }
+      - { when: { by: delivery/health, refer: restraint-review, without: report-due }, then: { marked: { note: [MK-Q-09] } } }
+      - { when: { by: education, refer: restraint-review }, then: { refused: [MK-Q-09] } }
+
+  restraint-review-approved:
+    name: The Delivery Group approves the review of restraint or sends it back
+    rules: [MK-Q-09]
+    review: restraint-review
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: restraint-review, answers: { report-due: 2026-05-29 } }
+      - { by: delivery/health, do: written }
+    rows:
+      - { when: { decide: approval, option: approved, present: [delivery/council-adults, delivery/health, delivery/police] }, then: { steps: { written: met, approval: met } } }
+      - { when: { decide: approval, option: amend, present: [delivery/council-adults, delivery/health, delivery/police] }, then: { steps: { written: open, approval: waits } } }
+      - { when: { by: education, decide: approval, option: approved }, then: { refused: [MK-Q-09] } }
+
+  restraint-review-version:
+    name: The decision on the review of restraint names a version that was attached
+    rules: [MK-Q-09]
+    review: restraint-review
+    given:
+      - { at: 2026-03-02, by: delivery/health, refer: restraint-review, answers: { report-due: 2026-05-29 } }
+      - { by: delivery/health, do: written }
+    rows:
+      - { when: { decide: approval, option: approved, present: [delivery/council-adults, delivery/health, delivery/police], answers: { period-report: 1 } } }
+      - { when: { decide: approval, option: approved, present: [delivery/council-adults, delivery/health, delivery/police], answers: { period-report: 2 } }, then: { refused: [input] } }
+
+  child-death-report-opened:
+    name: The annual report on child deaths has a due date
+    rules: [MK-Q-14]
+    review: child-death-annual-report
+    rows:
+      - { when: { by: child-death/health, refer: child-death-annual-report, without: report-due }, then: { marked: { note: [MK-Q-14] } } }
+      - { when: { by: education, refer: child-death-annual-report }, then: { refused: [MK-Q-14] } }
+      - { when: { at: 2026-03-02, by: child-death/health, refer: child-death-annual-report, answers: { report-due: 2026-05-29 } }, then: { steps: { written: open, approval: waits }, due: { MK-Q-14: 2026-05-29 } } }
+
+  child-death-report-written:
+    name: The annual report on child deaths is attached before it is sent for approval
+    rules: [MK-Q-14]
+    review: child-death-annual-report
+    given: [{ at: 2026-03-02, by: child-death/health, refer: child-death-annual-report, answers: { report-due: 2026-05-29 } }]
+    when: { by: child-death/health, do: written, without: period-report }
+    then: { refused: [MK-Q-14] }
+
+  child-death-report-approved:
+    name: The Child Death Group approves its annual report or sends it back
+    rules: [MK-Q-14]
+    review: child-death-annual-report
+    given:
+      - { at: 2026-03-02, by: child-death/health, refer: child-death-annual-report, answers: { report-due: 2026-05-29 } }
+      - { by: child-death/health, do: written }
+    rows:
+      - { when: { decide: approval, option: approved, present: [child-death/public-health, child-death/health, child-death/police] }, then: { steps: { written: met, approval: met } } }
+      - { when: { decide: approval, option: amend, present: [child-death/public-health, child-death/health, child-death/police] }, then: { steps: { written: open, approval: waits } } }
+      - { when: { by: education, decide: approval, option: approved }, then: { refused: [MK-Q-14] } }
+
+  child-death-report-version:
+    name: The decision on the annual report on child deaths names a version that was attached
+    rules: [MK-Q-14]
+    review: child-death-annual-report
+    given:
+      - { at: 2026-03-02, by: child-death/health, refer: child-death-annual-report, answers: { report-due: 2026-05-29 } }
+      - { by: child-death/health, do: written }
+    rows:
+      - { when: { decide: approval, option: approved, present: [child-death/public-health, child-death/health, child-death/police], answers: { period-report: 1 } } }
+      - { when: { decide: approval, option: approved, present: [child-death/public-health, child-death/health, child-death/police], answers: { period-report: 2 } }, then: { refused: [input] } }
+
   serious-violence-report-considered:
     name: The Assurance Group considers the update on the Serious Violence Duty and can ask for more information
     rules: [MK-Q-12]
@@ -2536,6 +3950,45 @@ examples:
     rows:
       - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { received: met, assurance-given: met } } }
       - { when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { due: { MK-Q-12: 2026-05-29 } } }
+
+  serious-violence-report-requested:
+    name: A request for the update on the Serious Violence Duty gives the period and a due date
+    rules: [MK-Q-12]
+    review: serious-violence-report
+    rows:
+      - { when: { by: assurance/health, refer: serious-violence-report, without: period-covered }, then: { marked: { note: [MK-Q-12] } } }
+      - { when: { by: assurance/health, refer: serious-violence-report, without: report-due }, then: { marked: { note: [MK-Q-12] } } }
+      - { when: { by: education, refer: serious-violence-report }, then: { refused: [MK-Q-12] } }
+
+  serious-violence-report-attached:
+    name: The Assurance Group considers the update on the Serious Violence Duty once it is attached
+    rules: [MK-Q-12]
+    review: serious-violence-report
+    given: [{ at: 2026-03-02, by: assurance/health, refer: serious-violence-report, answers: { report-due: 2026-05-29 } }]
+    rows:
+      - { then: { steps: { received: open, assurance-given: waits } } }
+      - { when: { by: assurance/health, do: received, without: period-report }, then: { refused: [MK-Q-12] } }
+
+  serious-violence-report-sent-back:
+    name: If more information is needed, the update on the Serious Violence Duty is owed again
+    rules: [MK-Q-12]
+    review: serious-violence-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: serious-violence-report, answers: { report-due: 2026-05-29 } }
+      - { by: assurance/health, do: received }
+    when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }
+    then: { steps: { received: open, assurance-given: waits } }
+
+  serious-violence-report-version:
+    name: The decision on the update on the Serious Violence Duty names a version that was attached
+    rules: [MK-Q-12]
+    review: serious-violence-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: serious-violence-report, answers: { report-due: 2026-05-29 } }
+      - { by: assurance/health, do: received }
+    rows:
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police], answers: { period-report: 1 } } }
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police], answers: { period-report: 2 } }, then: { refused: [input] } }
 
   domestic-abuse-report-considered:
     name: The Assurance Group considers the update on the Domestic Abuse Duty and can ask for more information
@@ -2546,6 +3999,45 @@ examples:
       - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { received: met, assurance-given: met } } }
       - { when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { due: { MK-Q-12: 2026-05-29 } } }
 
+  domestic-abuse-report-requested:
+    name: A request for the update on the Domestic Abuse Duty gives the period and a due date
+    rules: [MK-Q-12]
+    review: domestic-abuse-report
+    rows:
+      - { when: { by: assurance/health, refer: domestic-abuse-report, without: period-covered }, then: { marked: { note: [MK-Q-12] } } }
+      - { when: { by: assurance/health, refer: domestic-abuse-report, without: report-due }, then: { marked: { note: [MK-Q-12] } } }
+      - { when: { by: education, refer: domestic-abuse-report }, then: { refused: [MK-Q-12] } }
+
+  domestic-abuse-report-attached:
+    name: The Assurance Group considers the update on the Domestic Abuse Duty once it is attached
+    rules: [MK-Q-12]
+    review: domestic-abuse-report
+    given: [{ at: 2026-03-02, by: assurance/health, refer: domestic-abuse-report, answers: { report-due: 2026-05-29 } }]
+    rows:
+      - { then: { steps: { received: open, assurance-given: waits } } }
+      - { when: { by: assurance/health, do: received, without: period-report }, then: { refused: [MK-Q-12] } }
+
+  domestic-abuse-report-sent-back:
+    name: If more information is needed, the update on the Domestic Abuse Duty is owed again
+    rules: [MK-Q-12]
+    review: domestic-abuse-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: domestic-abuse-report, answers: { report-due: 2026-05-29 } }
+      - { by: assurance/health, do: received }
+    when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }
+    then: { steps: { received: open, assurance-given: waits } }
+
+  domestic-abuse-report-version:
+    name: The decision on the update on the Domestic Abuse Duty names a version that was attached
+    rules: [MK-Q-12]
+    review: domestic-abuse-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: domestic-abuse-report, answers: { report-due: 2026-05-29 } }
+      - { by: assurance/health, do: received }
+    rows:
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police], answers: { period-report: 1 } } }
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police], answers: { period-report: 2 } }, then: { refused: [input] } }
+
   rough-sleeping-report-considered:
     name: The Assurance Group considers the report on rough sleeping and can ask for more information
     rules: [MK-Q-13]
@@ -2555,6 +4047,45 @@ examples:
       - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { received: met, assurance-given: met } } }
       - { when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { due: { MK-Q-13: 2026-05-29 } } }
 
+  rough-sleeping-report-requested:
+    name: A request for the report on rough sleeping gives the period and a due date
+    rules: [MK-Q-13]
+    review: rough-sleeping-report
+    rows:
+      - { when: { by: assurance/health, refer: rough-sleeping-report, without: period-covered }, then: { marked: { note: [MK-Q-13] } } }
+      - { when: { by: assurance/health, refer: rough-sleeping-report, without: report-due }, then: { marked: { note: [MK-Q-13] } } }
+      - { when: { by: education, refer: rough-sleeping-report }, then: { refused: [MK-Q-13] } }
+
+  rough-sleeping-report-attached:
+    name: The Assurance Group considers the report on rough sleeping once it is attached
+    rules: [MK-Q-13]
+    review: rough-sleeping-report
+    given: [{ at: 2026-03-02, by: assurance/health, refer: rough-sleeping-report, answers: { report-due: 2026-05-29 } }]
+    rows:
+      - { then: { steps: { received: open, assurance-given: waits } } }
+      - { when: { by: assurance/health, do: received, without: period-report }, then: { refused: [MK-Q-13] } }
+
+  rough-sleeping-report-sent-back:
+    name: If more information is needed, the report on rough sleeping is owed again
+    rules: [MK-Q-13]
+    review: rough-sleeping-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: rough-sleeping-report, answers: { report-due: 2026-05-29 } }
+      - { by: assurance/health, do: received }
+    when: { decide: assurance-given, option: more-needed, present: [assurance/council-adults, assurance/health, assurance/police] }
+    then: { steps: { received: open, assurance-given: waits } }
+
+  rough-sleeping-report-version:
+    name: The decision on the report on rough sleeping names a version that was attached
+    rules: [MK-Q-13]
+    review: rough-sleeping-report
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: rough-sleeping-report, answers: { report-due: 2026-05-29 } }
+      - { by: assurance/health, do: received }
+    rows:
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police], answers: { period-report: 1 } } }
+      - { when: { decide: assurance-given, option: assured, present: [assurance/council-adults, assurance/health, assurance/police], answers: { period-report: 2 } }, then: { refused: [input] } }
+
   dispute-facilitated:
     name: The scrutineer facilitates a dispute only if the partners have no majority view
     rules: [MK-J-04, MK-C-12]
@@ -2563,6 +4094,38 @@ examples:
     rows:
       - { when: { do: partners-view, answer: no-majority }, then: { steps: { facilitation: open } } }
       - { when: { do: partners-view, answer: majority }, then: { steps: { facilitation: not asked } } }
+
+  dispute-raised:
+    name: A Lead or Delegated Safeguarding Partner raises a dispute, and says who is involved and what it is about
+    rules: [MK-J-04]
+    review: partner-dispute
+    rows:
+      - { when: { by: chief-constable, refer: partner-dispute } }
+      - { when: { by: director-children, refer: partner-dispute } }
+      - { when: { by: chief-superintendent, refer: partner-dispute } }
+      - { when: { by: education, refer: partner-dispute }, then: { refused: [MK-J-04] } }
+      - { when: { by: icb-chief-nurse, refer: partner-dispute, without: dispute-parties }, then: { refused: [MK-J-04] } }
+      - { when: { by: icb-chief-nurse, refer: partner-dispute, without: dispute-subject }, then: { refused: [MK-J-04] } }
+      - { when: { by: icb-chief-nurse, refer: partner-dispute, answers: { related-cases: MK-2026-0001 } } }
+
+  dispute-majority-view:
+    name: A majority view is recorded with its resolution
+    rules: [MK-J-04]
+    review: partner-dispute
+    given: [{ by: icb-chief-nurse, refer: partner-dispute }]
+    rows:
+      - { when: { do: partners-view, answer: majority, without: dispute-resolution }, then: { refused: [MK-J-04] } }
+      - { when: { do: partners-view, answer: no-majority, without: dispute-resolution } }
+
+  dispute-resolution:
+    name: The scrutineer records the resolution that they facilitated
+    rules: [MK-J-04]
+    review: partner-dispute
+    given: [{ by: icb-chief-nurse, refer: partner-dispute }, { do: partners-view, answer: no-majority }]
+    rows:
+      - { when: { do: facilitation, without: dispute-resolution }, then: { refused: [MK-J-04] } }
+      - { when: { do: facilitation }, then: { steps: { facilitation: met } } }
+      - { when: { by: icb-chief-nurse, do: facilitation }, then: { refused: [MK-J-04] } }
 
   policy-signed:
     name: Agencies are consulted on a policy, and each signs it once it is agreed
@@ -2576,6 +4139,70 @@ examples:
     when: { decide: policy-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }
     then: { steps: { signatures: open } }
 
+  policy-proposed:
+    name: A consultation says what is proposed and when it closes
+    rules: [MK-U-08]
+    review: policy-consultation
+    rows:
+      - { when: { by: assurance/health, refer: policy-consultation, without: policy-change }, then: { refused: [MK-U-08] } }
+      - { when: { by: assurance/health, refer: policy-consultation, without: consultation-closes }, then: { refused: [MK-U-08] } }
+      - { when: { by: education, refer: policy-consultation }, then: { refused: [MK-U-08] } }
+
+  policy-drafted:
+    name: Agencies are consulted once the draft policy is attached
+    rules: [MK-U-08]
+    review: policy-consultation
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: policy-consultation, answers: { consultation-closes: 2026-04-30 } }
+      - { involve: [probation] }
+    rows:
+      - { then: { steps: { responses: waits, policy-agreed: waits, signatures: waits } } }
+      - { when: { by: assurance/health, do: policy-drafted, without: draft-policy }, then: { refused: [MK-U-08] } }
+      - { when: { by: assurance/health, do: policy-drafted }, then: { steps: { responses: open }, due: { MK-U-08: 2026-04-30 } } }
+
+  policy-responses:
+    name: An agency gives its comments on a policy or says that it has none
+    rules: [MK-U-08]
+    review: policy-consultation
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: policy-consultation, answers: { consultation-closes: 2026-04-30 } }
+      - { involve: [probation] }
+      - { by: assurance/health, do: policy-drafted }
+    rows:
+      - { when: { by: probation, do: responses, answer: comments, without: policy-comments }, then: { refused: [MK-U-08] } }
+      - { when: { by: probation, do: responses, answer: comments }, then: { steps: { policy-agreed: open } } }
+      - { when: { by: probation, do: responses, answer: no-comments, without: policy-comments }, then: { steps: { policy-agreed: open } } }
+
+  policy-agreed-redrafted-or-withdrawn:
+    name: A policy is agreed, withdrawn, or redrafted with a new closing date
+    rules: [MK-U-08]
+    review: policy-consultation
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: policy-consultation, answers: { consultation-closes: 2026-04-30 } }
+      - { involve: [probation] }
+      - { by: assurance/health, do: policy-drafted }
+      - { by: probation, do: responses, answer: comments }
+    rows:
+      - { when: { decide: policy-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police], without: consultation-closes }, then: { steps: { signatures: open } } }
+      - { when: { decide: policy-agreed, option: amend, present: [assurance/council-adults, assurance/health, assurance/police], without: consultation-closes }, then: { refused: [MK-U-08] } }
+      - { when: { decide: policy-agreed, option: amend, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { policy-drafted: open, signatures: waits } } }
+      - { when: { decide: policy-agreed, option: withdrawn, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { signatures: not asked } } }
+
+  policy-signatures:
+    name: Each agency says who signs a policy and how it will be put into practice
+    rules: [MK-U-08]
+    review: policy-consultation
+    given:
+      - { at: 2026-03-02, by: assurance/health, refer: policy-consultation, answers: { consultation-closes: 2026-04-30 } }
+      - { involve: [probation] }
+      - { by: assurance/health, do: policy-drafted }
+      - { by: probation, do: responses, answer: comments }
+      - { decide: policy-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }
+    rows:
+      - { when: { by: probation, do: signatures, without: signatory }, then: { refused: [MK-U-08] } }
+      - { when: { by: probation, do: signatures, without: embedding }, then: { refused: [MK-U-08] } }
+      - { when: { by: probation, do: signatures }, then: { steps: { signatures: met } } }
+
   outside-learning:
     name: The Review Group logs learning from other reviews and from single agencies
     rules: [MK-O-04, MK-O-05]
@@ -2583,6 +4210,43 @@ examples:
     rows:
       - { when: { by: review-group/police, refer: learning-from-elsewhere, answers: { learning-source: single-agency } }, then: { steps: { local-learning: open } } }
       - { when: { by: review-group/police, refer: learning-from-elsewhere, without: learning-source }, then: { refused: [MK-O-05] } }
+
+  outside-learning-found:
+    name: A review by the national Panel or another partnership is logged with its findings
+    rules: [MK-O-04, MK-O-05]
+    review: learning-from-elsewhere
+    rows:
+      - { when: { by: review-group/police, refer: learning-from-elsewhere, without: learning-found }, then: { refused: [MK-O-04] } }
+      - { when: { by: review-group/police, refer: learning-from-elsewhere, answers: { learning-source: national-panel, learning-address: "https://www.example.org/review" } } }
+      - { when: { by: review-group/police, refer: learning-from-elsewhere, answers: { learning-source: other-partnership } } }
+      - { when: { by: education, refer: learning-from-elsewhere }, then: { refused: [MK-O-04] } }
+
+  outside-learning-applied:
+    name: The Review Group records the local learning, if there is any
+    rules: [MK-O-04]
+    review: learning-from-elsewhere
+    given: [{ by: review-group/police, refer: learning-from-elsewhere }]
+    rows:
+      - { when: { decide: local-learning, option: applies, present: [review-group/council-adults, review-group/health, review-group/police], without: local-learning-text }, then: { refused: [MK-O-04] } }
+      - { when: { decide: local-learning, option: applies, present: [review-group/council-adults, review-group/health, review-group/police] }, then: { steps: { local-learning: met } } }
+      - { when: { decide: local-learning, option: noted, present: [review-group/council-adults, review-group/health, review-group/police], without: local-learning-text }, then: { steps: { local-learning: met } } }
+
+  bulletin-started:
+    name: The Review Group or the team starts a learning bulletin
+    rules: [MK-O-02]
+    review: partnership-bulletin
+    rows:
+      - { when: { by: review-group/health, refer: partnership-bulletin }, then: { steps: { bulletin-sent: open } } }
+      - { when: { by: mk-together-team, refer: partnership-bulletin }, then: { steps: { bulletin-sent: open } } }
+      - { when: { by: education, refer: partnership-bulletin }, then: { refused: [MK-O-02] } }
+
+  course-logged:
+    name: A course is logged with its last day, and can have a date for its survey
+    rules: [MK-O-07]
+    review: multi-agency-course
+    rows:
+      - { when: { refer: multi-agency-course, without: course-held-on }, then: { marked: { note: [MK-O-07] } } }
+      - { when: { refer: multi-agency-course, answers: { course-held-on: 2026-02-26, survey-on: 2026-05-26 } }, then: { steps: { participants-survey: open, managers-survey: waits }, due: { MK-O-07: 2026-05-26 } } }
 
   decision-audit-is-answered:
     name: The report of an audit of decisions waits for an answer once it is submitted
@@ -2592,6 +4256,14 @@ examples:
     when: { by: safeguarding-scrutineer, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
 
+  decision-audit-response:
+    name: The partnership answers each recommendation of an audit of decisions, or notes the report
+    rules: [MK-Q-01]
+    from: decision-audit-is-answered
+    rows:
+      - { when: { decide: audit-answered, option: answered, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { audit-answered: met } } }
+
   thematic-scrutiny-is-answered:
     name: The report of a scrutiny exercise waits for an answer once it is submitted
     rules: [MK-Q-02]
@@ -2600,6 +4272,14 @@ examples:
     when: { by: safeguarding-scrutineer, do: audit-submitted }
     then: { steps: { audit-submitted: met, audit-answered: open } }
 
+  thematic-scrutiny-response:
+    name: The partnership answers each recommendation of a scrutiny exercise, or notes the report
+    rules: [MK-Q-02]
+    from: thematic-scrutiny-is-answered
+    rows:
+      - { when: { decide: audit-answered, option: answered, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { audit-answered: met } } }
+      - { when: { decide: audit-answered, option: noted, present: [director-children, mktsp/health, mktsp/police, mktsp/hospital, mktsp/mental-health] }, then: { steps: { audit-answered: met } } }
+
   audit-programme:
     name: An audit has a lead and a date, and is sent once the Assurance Group has agreed it
     rules: [MK-T-01]
@@ -2607,6 +4287,85 @@ examples:
     rows:
       - { when: { at: 2026-03-02, refer: multi-agency-audit }, then: { steps: { programme: open, sent: waits } } }
       - { when: { at: 2026-03-02, refer: multi-agency-audit, without: audit-lead }, then: { refused: [MK-T-01] } }
+
+  audit-scope:
+    name: The chair of the Assurance Group proposes an audit with its scope, period and completion date
+    rules: [MK-T-01]
+    review: multi-agency-audit
+    rows:
+      - { when: { refer: multi-agency-audit, without: scope }, then: { refused: [MK-T-01] } }
+      - { when: { refer: multi-agency-audit, without: timescale }, then: { refused: [MK-T-01] } }
+      - { when: { refer: multi-agency-audit, without: deadline }, then: { refused: [MK-T-01] } }
+      - { when: { by: education, refer: multi-agency-audit }, then: { refused: [MK-T-01] } }
+
+  audit-agreed-or-not:
+    name: An audit is sent to agencies only if the Assurance Group agrees it
+    rules: [MK-T-01]
+    review: multi-agency-audit
+    given: [{ at: 2026-03-02, refer: multi-agency-audit, answers: { deadline: 2026-06-30 } }]
+    rows:
+      - { when: { decide: programme, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { sent: open, returns: waits, learning-event: waits, audit-report: waits, findings-agreed: waits, plan-monitored: waits } } }
+      - { when: { decide: programme, option: declined, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { sent: not asked } } }
+
+  audit-returns:
+    name: Agencies return their audit forms by the completion date, and urgent concerns are followed up
+    rules: [MK-T-01]
+    review: multi-agency-audit
+    given:
+      - { at: 2026-03-02, refer: multi-agency-audit, answers: { deadline: 2026-06-30 } }
+      - { decide: programme, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }
+      - { involve: [probation] }
+      - { do: sent }
+    rows:
+      - { then: { steps: { returns: open, learning-event: open, concerns: not asked }, due: { MK-T-01: 2026-06-30 } } }
+      - { when: { by: probation, do: returns }, then: { steps: { returns: met } } }
+      - { when: { add: urgent concern }, then: { steps: { concerns: open } } }
+
+  audit-report:
+    name: The audit report is attached with its main findings
+    rules: [MK-T-01]
+    review: multi-agency-audit
+    given:
+      - { at: 2026-03-02, refer: multi-agency-audit, answers: { deadline: 2026-06-30 } }
+      - { decide: programme, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }
+      - { involve: [probation] }
+      - { do: sent }
+      - { do: learning-event }
+    rows:
+      - { when: { do: audit-report, without: audit-report-document }, then: { refused: [MK-T-01] } }
+      - { when: { do: audit-report, without: main-findings }, then: { refused: [MK-T-01] } }
+      - { when: { do: audit-report }, then: { steps: { findings-agreed: open } } }
+
+  audit-findings-agreed:
+    name: The Assurance Group agrees an audit's findings and action plan, or sends them back
+    rules: [MK-T-01]
+    review: multi-agency-audit
+    given:
+      - { at: 2026-03-02, refer: multi-agency-audit, answers: { deadline: 2026-06-30 } }
+      - { decide: programme, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }
+      - { involve: [probation] }
+      - { do: sent }
+      - { do: learning-event }
+      - { do: audit-report }
+    rows:
+      - { when: { decide: findings-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { audit-report: met, findings-agreed: met, plan-monitored: open } } }
+      - { when: { decide: findings-agreed, option: sent-back, present: [assurance/council-adults, assurance/health, assurance/police] }, then: { steps: { audit-report: open, findings-agreed: waits } } }
+      - { when: { by: education, decide: findings-agreed, option: agreed }, then: { refused: [MK-T-01] } }
+
+  audit-report-version:
+    name: The decision on an audit report names a version that was attached
+    rules: [MK-T-01]
+    review: multi-agency-audit
+    given:
+      - { at: 2026-03-02, refer: multi-agency-audit, answers: { deadline: 2026-06-30 } }
+      - { decide: programme, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police] }
+      - { involve: [probation] }
+      - { do: sent }
+      - { do: learning-event }
+      - { do: audit-report }
+    rows:
+      - { when: { decide: findings-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police], answers: { audit-report-document: 1 } } }
+      - { when: { decide: findings-agreed, option: agreed, present: [assurance/council-adults, assurance/health, assurance/police], answers: { audit-report-document: 2 } }, then: { refused: [input] } }
 
   self-assessments-moderated:
     name: The findings of the Section 11 audit follow the last self-assessment, or the end of moderation
@@ -2617,6 +4376,40 @@ examples:
       - { then: { steps: { audit-findings: waits }, due: { MK-T-02: 2026-06-30 } } }
       - { when: { by: probation, do: self-assessments }, then: { steps: { audit-findings: open } } }
       - { when: { do: moderated }, then: { steps: { audit-findings: open } } }
+
+  section-11-opened:
+    name: The Section 11 audit has a date for self-assessments, and can give guidance
+    rules: [MK-T-02]
+    review: section-11-audit
+    rows:
+      - { when: { refer: section-11-audit, without: assessments-due }, then: { marked: { note: [MK-T-02] } } }
+      - { when: { refer: section-11-audit, answers: { audit-standards: Answer for the last year. } }, then: { steps: { sent: open, moderated: waits } } }
+
+  section-11-concerns:
+    name: An urgent concern raised in the Section 11 audit is followed up
+    rules: [MK-T-02]
+    review: section-11-audit
+    given:
+      - { at: 2026-03-02, refer: section-11-audit, answers: { assessments-due: 2026-06-30 } }
+      - { involve: [probation] }
+      - { do: sent }
+    rows:
+      - { then: { steps: { concerns: not asked } } }
+      - { when: { add: urgent concern }, then: { steps: { concerns: open } } }
+
+  section-11-findings:
+    name: The Delivery Group records the findings of the Section 11 audit, or asks the agencies again
+    rules: [MK-T-02]
+    review: section-11-audit
+    given:
+      - { at: 2026-03-02, refer: section-11-audit, answers: { assessments-due: 2026-06-30 } }
+      - { involve: [probation] }
+      - { do: sent }
+      - { by: probation, do: self-assessments }
+    rows:
+      - { when: { decide: audit-findings, option: agreed, present: [delivery/council-adults, delivery/health, delivery/police], without: audit-conclusions }, then: { marked: { note: [MK-C-09, MK-T-02] } } }
+      - { when: { decide: audit-findings, option: agreed, present: [delivery/council-adults, delivery/health, delivery/police] }, then: { steps: { audit-findings: met } } }
+      - { when: { decide: audit-findings, option: repeat, present: [delivery/council-adults, delivery/health, delivery/police], without: audit-conclusions }, then: { steps: { self-assessments: open }, marked: { note: [MK-C-09] } } }
 
   rough-sleeping-lead:
     name: The named member for rough sleeping is the council's Director of Adult Services
@@ -2647,6 +4440,13 @@ examples:
       - { when: { by: csp/health, refer: community-safety-sub-committee, without: sub-committee-purpose }, then: { refused: [MK-A-35] } }
       - { when: { by: delivery/hospital, refer: community-safety-sub-committee }, then: { refused: [MK-A-35] } }
 
+  sub-committee-members:
+    name: The team can register a sub-committee and list its chair and members
+    rules: [MK-A-35]
+    review: community-safety-sub-committee
+    when: { by: mk-together-team, refer: community-safety-sub-committee, answers: { sub-committee-members: The police and probation. } }
+    then: { steps: { sub-committee-ended: open } }
+
   protocol-signed-by-all:
     name: An information sharing protocol is outstanding until all five responsible authorities have signed it
     rules: [MK-L-04]
@@ -2661,3 +4461,20 @@ examples:
     rows:
       - { then: { steps: { protocol-signed: open } } }
       - { when: { by: probation, do: protocol-signed, answer: signed }, then: { steps: { protocol-signed: met } } }
+
+  protocol-attached:
+    name: A protocol is attached before it is signed
+    rules: [MK-L-04]
+    review: information-sharing-protocol
+    given: [{ refer: information-sharing-protocol }]
+    rows:
+      - { then: { steps: { protocol-signed: waits } } }
+      - { when: { do: protocol-attached, without: protocol-text }, then: { refused: [MK-L-04] } }
+
+  protocol-signatory:
+    name: Each responsible authority says who signed the protocol
+    rules: [MK-L-04]
+    review: information-sharing-protocol
+    given: [{ refer: information-sharing-protocol }, { do: protocol-attached }]
+    when: { by: tvp, do: protocol-signed, answer: signed, without: protocol-signatory }
+    then: { marked: { note: [MK-L-04] } }
