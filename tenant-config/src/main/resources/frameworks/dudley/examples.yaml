@@ -1985,7 +1985,7 @@ examples:
     from: several-subjects
     given: [{ do: learning-event }]
     when: { do: audit-report }
-    then: { sees: { multi-agency-audit-report: [quality-assurance-group/members, housing, education, childrens-group/members] }, opens for: [quality-assurance-group/members, housing, education, childrens-group/members], closed to: [probation, dspp-executive/members] }
+    then: { sees: { multi-agency-audit-report: [quality-assurance-group/members, housing, education, childrens-group/members, not probation] }, opens for: [quality-assurance-group/members, housing, education, childrens-group/members], closed to: [probation, dspp-executive/members] }
 
   several-subjects-executive:
     name: The Business Manager is prompted to send the report to the Executive once it is ratified

@@ -17,6 +17,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -56,7 +57,11 @@ public record PaperAccessPolicy(
     Owner.ResolutionContext seats = authority.seats(framework, now.facts());
     List<Paper.Access> applicable =
         paper.seenBy().stream()
-            .filter(access -> access.who().isHeldBy(person, authority.day(), seats))
+            .filter(
+                access ->
+                    access.who() instanceof Owner.EachInvolvedAgency
+                        ? representsInvolvedAgency(person, authority)
+                        : access.who().isHeldBy(person, authority.day(), seats))
             .filter(
                 access -> new ReviewRoles(caseFile, review).admits(access.who(), person, authority))
             .toList();
@@ -67,6 +72,14 @@ public record PaperAccessPolicy(
     return applicable.isEmpty()
         ? List.of(notInAudience(paper))
         : applicable.stream().map(access -> wrongStage(paper, access)).distinct().toList();
+  }
+
+  /** The owner alone cannot tell, because which agencies are involved depends on the review. */
+  private boolean representsInvolvedAgency(PersonId person, Authority authority) {
+    return new CaseJournalIndex(at, caseFile)
+        .review(review.review()).stream()
+            .flatMap(index -> index.involved().stream())
+            .anyMatch(agency -> authority.represents(person, agency));
   }
 
   private boolean permits(Paper.Access access, PersonId person) {
