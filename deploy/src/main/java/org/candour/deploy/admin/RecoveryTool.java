@@ -99,7 +99,8 @@ public record RecoveryTool(RecoveryService recovery, String publicUrl, PrintStre
       out.println(
           "  " + member.person() + "  " + member.name() + "  " + member.address().orElse(""));
     }
-    for (AccountRequest request : status.waiting()) {
+    for (RecoveryService.Waiting waiting : status.waiting()) {
+      AccountRequest request = waiting.request();
       out.println(
           "Request "
               + request.place()
@@ -110,6 +111,12 @@ public record RecoveryTool(RecoveryService recovery, String publicUrl, PrintStre
               + ", "
               + AccountRequestWords.address(request)
               + (request.verified() ? "" : " (not verified)"));
+      out.println(
+          "  It used the link for "
+              + waiting.invitedName()
+              + ", "
+              + waiting.invitedAddress()
+              + ". Check who holds the account before you confirm it.");
     }
   }
 

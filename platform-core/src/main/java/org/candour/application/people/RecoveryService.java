@@ -21,6 +21,7 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.Store;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -45,7 +46,10 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
   public record Member(PersonId person, String name, Optional<String> address) {}
 
   /** The business unit, and the accounts that are waiting for its confirmation. */
-  public record Status(List<Member> members, List<AccountRequest> waiting) {}
+  public record Status(List<Member> members, List<Waiting> waiting) {}
+
+  /** An account's request, with the person whose link it used. */
+  public record Waiting(AccountRequest request, String invitedName, String invitedAddress) {}
 
   /** Lists the members and the waiting accounts. */
   public Outcome<Status> status(PartnershipId partnership) {
@@ -63,8 +67,18 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
                               roster.address(person)))
                   .sorted(Comparator.comparing(Member::name))
                   .toList();
-          return new Status(members, roster.pendingAccounts());
+          return new Status(
+              members,
+              roster.pendingAccounts().stream().map(request -> waiting(request, roster)).toList());
         });
+  }
+
+  private static Waiting waiting(AccountRequest request, Roster roster) {
+    PersonId person = roster.movedBy(request.invited()).orElse(request.invited());
+    return new Waiting(
+        request,
+        PartnershipJournal.displayName(roster.names().getOrDefault(person, new Value.Erased())),
+        roster.address(request.invited()).orElse("no address"));
   }
 
   /** Issues a link that moves a member of the business unit to a new account. */

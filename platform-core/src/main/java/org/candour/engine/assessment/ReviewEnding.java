@@ -55,7 +55,7 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
                 + what
                 + "” is no longer needed: the review ended on "
                 + when.words()
-                + "” with the outcome “"
+                + " with the outcome “"
                 + outcome
                 + "” ("
                 + by.name()

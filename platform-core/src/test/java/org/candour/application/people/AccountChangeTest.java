@@ -341,8 +341,10 @@ class AccountChangeTest {
         .satisfies(mail -> assertThat(mail.items().get(0).subject()).contains("recovery link"));
 
     done(accept(NEW, "unexpected@example.org", link.secret()));
-    done(
-        recovery().confirm(db.here(), done(recovery().status(db.here())).waiting().get(0).place()));
+    RecoveryService.Waiting waiting = done(recovery().status(db.here())).waiting().get(0);
+    assertThat(waiting.invitedAddress()).isEqualTo("ann@new.example");
+    assertThat(waiting.invitedName()).startsWith("Ann");
+    done(recovery().confirm(db.here(), waiting.request().place()));
 
     assertThat(actsAs(NEW)).contains(ANN);
     assertThat(actsAs(ANN)).isEmpty();
