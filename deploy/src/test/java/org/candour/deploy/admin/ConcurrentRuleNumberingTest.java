@@ -81,13 +81,13 @@ class ConcurrentRuleNumberingTest {
     DraftView other =
         office.begun(new PolicyDraftCommand.BeginDraft(Optional.empty(), Optional.empty()));
     DraftView urgent =
-        office.draft(ANN, quorum(other, "bodies.audit-and-monitoring.quorum", "One is enough."));
+        office.draft(ANN, quorum(other, "bodies.training-sub-group.quorum", "One is enough."));
     office.approved(urgent, LocalDate.of(2026, 12, 22));
     office.draft(ANN, new PolicyDraftCommand.TakeUpDraft(seen.draft().id()));
     DraftView updated =
         office.draft(ANN, new PolicyDraftCommand.UpdateDraft(seen.draft().id(), Optional.empty()));
     assertFalse(updated.newer());
-    assertEquals(Optional.of("ST-A-12"), number(updated, "bodies.audit-and-monitoring.quorum"));
+    assertEquals(Optional.of("ST-A-12"), number(updated, "bodies.training-sub-group.quorum"));
     assertEquals(Optional.of("ST-A-14"), number(updated, PANEL));
     assertEquals(Optional.of("ST-A-13"), number(updated, BOARD));
   }
