@@ -26,6 +26,12 @@ public final class Schema {
   /** The Flyway target that creates only the schema history table. */
   static final String NOTHING = "0?";
 
+  private static final String MIGRATE =
+      " Run “java -jar candour.jar migrate” as the owner, or set candour.db.owner.user and candour.db.owner.password.";
+
+  /** The server's error for a user who has signed in but has no privilege on the database. */
+  private static final int DATABASE_ACCESS_DENIED = 1044;
+
   private Schema() {}
 
   /**
@@ -95,13 +101,16 @@ public final class Schema {
               .isEmpty();
       if (!hasHistory || flyway(address, user, password, LATEST).info().pending().length > 0) {
         throw new IllegalStateException(
-            "The database schema is older than this release. Run “java -jar candour.jar migrate” as the owner, or set candour.db.owner.user and candour.db.owner.password.");
+            "The database schema is older than this release." + MIGRATE);
       }
       if (new SqlRestoreRepository(sql).hasInterruptedRestore()) {
         throw new IllegalStateException(
             "A restore into this database was interrupted. Run the restore command again.");
       }
     } catch (SQLException e) {
+      if (e.getErrorCode() == DATABASE_ACCESS_DENIED) { // migrating grants it
+        throw new IllegalStateException(user + " has no access to the database yet." + MIGRATE, e);
+      }
       throw unreadable(user, "candour.db.user and candour.db.password", e);
     }
   }
