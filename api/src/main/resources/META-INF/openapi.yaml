@@ -2029,7 +2029,7 @@ paths:
       summary: Download the overview as a board paper in Word
       parameters:
         - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
-        - { name: for, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
+        - { name: purpose, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
       responses:
         "200":
           description: The file, as a download.
@@ -2049,7 +2049,7 @@ paths:
       summary: Download the overview as a board paper in PDF
       parameters:
         - { name: year, in: query, description: "The first month of the reporting year, such as `2026-04`. The default is the current year.", schema: { type: string, maxLength: 7 } }
-        - { name: for, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
+        - { name: purpose, in: query, description: "Withholds small numbers and leaves out single reviews.", schema: { type: string, enum: [publication] } }
       responses:
         "200":
           description: The file, as a download.
@@ -4621,7 +4621,7 @@ paths:
           description: What was imported, or would be.
           content:
             application/json:
-              schema: { $ref: "#/components/schemas/Import" }
+              schema: { $ref: "#/components/schemas/HistoryImport" }
         "400": { $ref: "#/components/responses/BadInput" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -4727,7 +4727,7 @@ paths:
           description: What was imported, or would be.
           content:
             application/json:
-              schema: { $ref: "#/components/schemas/Import" }
+              schema: { $ref: "#/components/schemas/HistoryImport" }
         "400": { $ref: "#/components/responses/BadInput" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -4759,7 +4759,7 @@ paths:
           description: What was imported, or would be.
           content:
             application/json:
-              schema: { $ref: "#/components/schemas/Import" }
+              schema: { $ref: "#/components/schemas/HistoryImport" }
         "400": { $ref: "#/components/responses/BadInput" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "404": { $ref: "#/components/responses/NotFound" }
@@ -6617,7 +6617,7 @@ components:
         text: { type: string, description: "Omit it for empty cells, or if the file has no such column." }
         value: { type: string, description: "Omit it to leave these rows out." }
         sheet: { type: integer, minimum: 1, description: "For a value that the preview lists with a `sheet`. Omit it to match the text in every sheet." }
-    Import:
+    HistoryImport:
       type: object
       required: [saved, rowsRead, headings, taken, leftOut, guesses, notes, problems, sheets, values, targets, options, links]
       additionalProperties: false

@@ -456,7 +456,7 @@ class SchemaTest {
           Map.entry("PublicPage", PublicPageResponse.class),
           Map.entry("ReportTasks", ReportTasksResponse.class),
           Map.entry("ReportTask", ReportTasksResponse.TaskResponse.class),
-          Map.entry("Import", ImportResponse.class),
+          Map.entry("HistoryImport", ImportResponse.class),
           Map.entry("PastReviews", PastReviewResponse.ListResponse.class),
           Map.entry("PastReview", PastReviewResponse.class),
           Map.entry("PastItem", PastReviewResponse.ItemResponse.class),

@@ -47,7 +47,7 @@ public class BoardOverviewResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response word(
-      @QueryParam("year") @Nullable String year, @QueryParam("for") @Nullable String audience) {
+      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String audience) {
     return DownloadResponses.word(paper(year, audience));
   }
 
@@ -56,7 +56,7 @@ public class BoardOverviewResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response pdf(
-      @QueryParam("year") @Nullable String year, @QueryParam("for") @Nullable String audience) {
+      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String audience) {
     return DownloadResponses.pdf(paper(year, audience));
   }
 

@@ -292,7 +292,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
   }
 
   /** Creates a saved form, which is kept in that browser only for the user who submitted it. */
-  private String savedForm() {
+  String savedForm() {
     Set<String> before = allSavedForms();
     String page = base.replaceFirst("^/api/partnerships", "/p") + "/cases/" + reference + "/facts";
     CrawlResponse late =

@@ -1,10 +1,14 @@
 package org.candour.deploy.crawl;
 
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** An HTTP response received by the crawl, with everything that can be read from it. */
@@ -48,6 +52,10 @@ record CrawlResponse(int status, String head, String body) {
   private static final Pattern TRIED =
       Pattern.compile("(\\{\"state\":\"[a-z]{1,9}\",\"sha256\":\")[0-9a-f]{64}");
 
+  /** A form's own query in Base64, which can hold a freshly generated key. */
+  private static final Pattern FORM_QUERY =
+      Pattern.compile("(?<=name=\"as-shown\" value=\")v([\\w-]*)(?=\\.)");
+
   static CrawlResponse of(HttpResponse<String> answer) {
     TreeMap<String, String> head = new TreeMap<>();
     answer
@@ -68,7 +76,8 @@ record CrawlResponse(int status, String head, String body) {
   }
 
   private static String normalised(String text) {
-    String named = MOMENT.matcher(KEY.matcher(text).replaceAll("a key")).replaceAll("a moment");
+    String decoded = FORM_QUERY.matcher(text).replaceAll(CrawlResponse::decodedQuery);
+    String named = MOMENT.matcher(KEY.matcher(decoded).replaceAll("a key")).replaceAll("a moment");
     String unended = ENDS.matcher(named).replaceAll("the end of the session");
     String unnamed = REFERENCE.matcher(unended).replaceAll("a reference");
     String seeded =
@@ -76,6 +85,11 @@ record CrawlResponse(int status, String head, String body) {
     return seeded.contains(">Refused actions</h1>")
         ? REFUSED.matcher(seeded).replaceAll("of all that was refused")
         : seeded;
+  }
+
+  private static String decodedQuery(MatchResult query) {
+    byte[] decoded = Base64.getUrlDecoder().decode(query.group(1));
+    return Matcher.quoteReplacement("?" + new String(decoded, StandardCharsets.US_ASCII));
   }
 
   boolean isSuccessful() {

@@ -3,6 +3,7 @@ package org.candour.deploy.crawl;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -197,14 +198,16 @@ final class CrossTenantCrawl {
   /**
    * Checks that both requests get the same response. Access is logged once a minute, so a minute
    * boundary between the two changes the access log; read-only requests are therefore retried once.
+   * So is the sandbox form, because only the first request finds a sandbox to close.
    */
   private void expectSameResponse(CrawlUser who, Pair pair) {
     String against = diff(who, pair);
-    if (!against.isEmpty() && pair.foreignRequest().method().equals("GET")) {
+    CrawlRequest sent = pair.foreignRequest();
+    if (!against.isEmpty() && (sent.method().equals("GET") || sent.path().endsWith("/sandbox"))) {
       against = diff(who, pair);
     }
     if (!against.isEmpty()) {
-      findings.add("NOT AS WHAT NEVER WAS", who, pair.foreignRequest(), against);
+      findings.add("NOT AS WHAT NEVER WAS", who, sent, against);
     }
   }
 
@@ -216,10 +219,18 @@ final class CrossTenantCrawl {
     return blank.normalised().equals(expected.normalised()) ? "" : blank.diff(expected);
   }
 
-  /** A page may repeat a value that it was sent, also as the hash that detects a stale form. */
+  /**
+   * A page may repeat a value that it was sent, also as the hash that detects a stale form, or as
+   * the label that the policy editor derives from an unknown id.
+   */
   private static CrawlResponse withoutEcho(CrawlResponse response, String name, String value) {
     String hash = ByteString.utf8(name + '\0' + value + '\0').sha256().hex().substring(0, 10);
-    return response.substituting("«»", value).substituting("«#»", hash);
+    String label =
+        value.substring(0, 1).toUpperCase(Locale.ROOT) + value.substring(1).replace('-', ' ');
+    return response
+        .substituting("«»", value)
+        .substituting("«#»", hash)
+        .substituting(">«»</label>", ">" + label + "</label>");
   }
 
   /** Tests an own URL with one of the other tenant's values in the query or body. */

@@ -378,9 +378,10 @@ class IsolationIT {
 
   private CrawlFindings walk(
       TenantTestData home,
-      TenantTestData other,
+      TenantTestData target,
       List<CrawlEndpoint> everything,
       List<CrawlUser> people) {
+    TenantTestData other = target.withNewSavedForm(tooLate.get(target.partnership()));
     CrawlFindings findings = new CrawlFindings();
     if (hasSavedForm(other)) {
       keptBefore.add(other.partnership());

@@ -251,6 +251,13 @@ record ScrapedForm(
         }
       }
     }
-    return text;
+    return withoutForeignMarker(text, values);
+  }
+
+  /** A prefilled text must not store one tenant's marker word in another tenant's records. */
+  private String withoutForeignMarker(String text, CrawlValues values) {
+    return from.of("", "partnership").equals(values.of("", "partnership"))
+        ? text
+        : text.replace(from.of("", "mark"), "word");
   }
 }

@@ -149,6 +149,25 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     return word.toString();
   }
 
+  /**
+   * Returns these records with a new saved form, because any erasure in the partnership removes the
+   * earlier ones.
+   *
+   * @param late the business unit member, with an expired session
+   */
+  TenantTestData withNewSavedForm(CrawlUser late) {
+    String id =
+        new CaseParticipantsSetup(
+                new CaseParticipantsSetup.Cast(unit, Map.of(), late, Optional.empty()),
+                "/api/partnerships/" + partnership,
+                values.of("", "reference"),
+                values.of("", "mark"))
+            .savedForm();
+    Set<String> all = new TreeSet<>(marks);
+    all.add(id);
+    return new TenantTestData(unit, partnership, values.with("kept", id), all);
+  }
+
   private static int newest(SetupScript story) {
     return BundledFrameworks.newestVersion(new PartnershipId(story.partnership()));
   }
@@ -723,6 +742,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             .orElseThrow();
     all.put("period", period);
     all.put("for", "publication");
+    all.put("purpose", "publication");
     all.put("{partnership}/reports:reference", matter.path("reference").asText());
     for (String where : List.of("/reports/{register}", "PeriodReport")) {
       all.put(where + ":register", register);

@@ -29,6 +29,7 @@ class ChairIT extends AbstractUserStory {
     seesWhoIsMissing(karen, meeting);
     takesTheChair(karen);
     decidesOnceItIsQuorate(karen);
+    sendWaitingMail();
     writesTheMinutes(grace, meeting);
     confirmsTheMinutes(karen, grace, meeting);
     isToldWhenTheAttendanceWasWrong(grace, aCase, meeting);
