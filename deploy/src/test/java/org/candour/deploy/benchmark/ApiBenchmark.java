@@ -71,7 +71,9 @@ class ApiBenchmark {
             .connectTimeout(Duration.ofSeconds(30))
             .build();
     DemoSignInClient door = DemoSignInClient.of(http, service.baseUrl());
-    List<DemoSignInClient.Person> people = door.people();
+    // The role cards repeat listed users, without their partnership.
+    List<DemoSignInClient.Person> people =
+        door.people().stream().filter(person -> !person.partnership().isEmpty()).toList();
     List<SimulatedApiUser> visitors = new ArrayList<>();
     for (int i = 0; i < PEOPLE; i++) {
       DemoSignInClient.Person person = people.get(i % people.size());

@@ -7,6 +7,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
@@ -31,8 +32,8 @@ import org.flowable.dmn.engine.DmnEngineConfiguration;
 import org.flowable.dmn.engine.configurator.DmnEngineConfigurator;
 
 /**
- * Flowable's case engine, tuned as somebody who knows it would: a rapid review with a table of
- * criteria, ten tasks with due dates, and a decision that waits for a quorate meeting.
+ * Flowable's case engine, tuned for this workload: a rapid review with a table of criteria, ten
+ * tasks with due dates, and a decision that waits for a quorate meeting.
  */
 final class FlowableSide implements BenchmarkedEngine {
   private static final String TENANT = "northshire";
@@ -89,7 +90,7 @@ final class FlowableSide implements BenchmarkedEngine {
     history = engine.getCmmnHistoryService();
     decisions = tables.getDmnHistoryService();
     try (Connection connection = pool.getConnection();
-        PolicyStatement statement = connection.createStatement()) {
+        Statement statement = connection.createStatement()) {
       for (String index : INDEXES) {
         statement.execute("create index " + index);
       }
