@@ -3,18 +3,14 @@ package org.candour.application.journal;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.store.Ids;
 import org.candour.application.store.StoredValue;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.form.Field;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.ContactEvent;
@@ -32,29 +28,14 @@ import org.candour.proof.ByteString;
 final class PersonalDataSplitter {
   private static final SecureRandom RANDOM = new SecureRandom();
   private static final int SALT = 16;
+  private static final Set<String> ABSENCE_DATES =
+      Set.of(HowToReach.COVERED_FROM, HowToReach.COVERED_UNTIL);
 
   private final Set<String> personal;
   private final List<StoredValue> values = new ArrayList<>();
 
   PersonalDataSplitter(Framework framework) {
-    this.personal = personal(framework);
-  }
-
-  /**
-   * Returns the fields declared personal anywhere in the framework, plus the dates of a person's
-   * absence.
-   */
-  private static Set<String> personal(Framework framework) {
-    return Stream.concat(
-            Stream.of(HowToReach.COVERED_FROM, HowToReach.COVERED_UNTIL),
-            Stream.of(
-                    framework.facts().values(),
-                    framework.appointmentAsks().values(),
-                    framework.questions())
-                .flatMap(Collection::stream)
-                .filter(Field::personal)
-                .map(Field::id))
-        .collect(Collectors.toUnmodifiableSet());
+    this.personal = framework.personalFieldIds();
   }
 
   /** Returns the entry with commitments in place of its personal values. */
@@ -79,6 +60,7 @@ final class PersonalDataSplitter {
     boolean isPersonal =
         value instanceof Value.Text
             || personal.contains(field)
+            || ABSENCE_DATES.contains(field)
             || entry.what() instanceof FamilyEvent
             || entry.what() instanceof AuditEvent
             || entry.what() instanceof ReportEvent.ReportFiguresFrozen

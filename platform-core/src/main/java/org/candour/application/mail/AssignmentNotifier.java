@@ -45,9 +45,10 @@ public record AssignmentNotifier(
             .map(PendingTask::code)
             .collect(Collectors.toSet());
     String place = Long.toString(entries.get(entries.size() - 1).place());
+    TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
     PendingTask.in(after).stream()
         .filter(task -> !before.contains(task.code()) && !task.atMeeting(after))
-        .forEach(task -> enqueueTask(task, MailKind.YOURS, place));
+        .forEach(task -> enqueueTask(task, recipients, MailKind.YOURS, place));
     FamilyContactNotifier.enqueue(context, caseId, entries);
     AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
     new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
@@ -55,14 +56,14 @@ public record AssignmentNotifier(
         .map(JournalEntry::what)
         .filter(SittingPlanned.class::isInstance)
         .map(SittingPlanned.class::cast)
-        .forEach(this::listed);
+        .forEach(planned -> listed(planned, recipients));
     entries.stream()
         .filter(entry -> entry.what() instanceof NoticeSent)
         .forEach(entry -> notice((NoticeSent) entry.what(), entry.place()));
     entries.stream()
         .filter(
             entry -> entry.what() instanceof AgenciesAsked agenciesAsked && agenciesAsked.again())
-        .forEach(entry -> reminded((AgenciesAsked) entry.what(), entry.place()));
+        .forEach(entry -> reminded((AgenciesAsked) entry.what(), recipients, entry.place()));
   }
 
   /** Notifies every recipient of a notice, whether or not they have access to the case. */
@@ -76,7 +77,7 @@ public record AssignmentNotifier(
             Long.toString(place));
   }
 
-  private void reminded(AgenciesAsked agenciesAsked, long place) {
+  private void reminded(AgenciesAsked agenciesAsked, TaskRecipients recipients, long place) {
     PendingTask.in(after).stream()
         .filter(
             task ->
@@ -86,11 +87,12 @@ public record AssignmentNotifier(
             task ->
                 task.owner() instanceof Owner.OfAgency ofAgency
                     && agenciesAsked.agencies().contains(ofAgency.agency()))
-        .forEach(task -> enqueueTask(task, MailKind.REMINDED, Long.toString(place)));
+        .forEach(task -> enqueueTask(task, recipients, MailKind.REMINDED, Long.toString(place)));
   }
 
-  private void enqueueTask(PendingTask task, MailKind kind, String occurrence) {
-    mailEnqueuer().enqueue(recipients(task), kind, caseId, task.code(), occurrence);
+  private void enqueueTask(
+      PendingTask task, TaskRecipients recipients, MailKind kind, String occurrence) {
+    mailEnqueuer().enqueue(recipients.of(task), kind, caseId, task.code(), occurrence);
     new TeamMailboxNotifier(mailEnqueuer())
         .enqueue(task, kind, caseId, occurrence, context.person());
   }
@@ -115,7 +117,7 @@ public record AssignmentNotifier(
    * Notifies a body's members of an agenda item. Rescheduling the meeting keeps its items and does
    * not notify them again.
    */
-  private void listed(SittingPlanned sittingPlanned) {
+  private void listed(SittingPlanned sittingPlanned, TaskRecipients recipients) {
     PendingTask.in(after).stream()
         .filter(
             task ->
@@ -129,14 +131,10 @@ public record AssignmentNotifier(
             task ->
                 mailEnqueuer()
                     .enqueue(
-                        recipients(task),
+                        recipients.of(task),
                         MailKind.AGENDA,
                         caseId,
                         task.code(),
                         sittingPlanned.item()));
-  }
-
-  private List<PersonId> recipients(PendingTask task) {
-    return new TaskRecipients(context, caseFile(all), after).of(task);
   }
 }

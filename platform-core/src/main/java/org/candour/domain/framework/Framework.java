@@ -315,6 +315,25 @@ public record Framework(
         .collect(Collectors.toMap(Field::id, field -> field, (first, later) -> first));
   }
 
+  /** Returns the ids of the facts and questions that are declared personal anywhere. */
+  public Set<String> personalFieldIds() {
+    return Stream.of(
+            facts.values().stream(),
+            appointmentAsks.values().stream(),
+            PartsById.of(reviews).derived("personal", this::personalReviewQuestions).stream(),
+            ofCase.stream().flatMap(ReviewType::questions))
+        .flatMap(fields -> fields.filter(Field::personal))
+        .map(Field::id)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private List<Field> personalReviewQuestions() {
+    return reviews.values().stream()
+        .flatMap(ReviewType::questions)
+        .filter(Field::personal)
+        .toList();
+  }
+
   public Optional<Body> body(String id) {
     return Optional.ofNullable(bodies.get(id)).map(Constitution::body);
   }

@@ -57,10 +57,10 @@ record AgencyPartyCodes(
       String agency, Optional<Body> body, Framework framework, AgencyStandIns standIns) {
     return body.map(
             otherBody ->
-                !standIns.hasMembersOn(agency, otherBody, framework.register())
-                    || !new SeatResolver(framework.register(), otherBody, appointmentsAt(agency))
+                !new SeatResolver(framework.register(), otherBody, appointmentsAt(agency))
                         .carriedBy(person, authority.day())
-                        .isEmpty())
+                        .isEmpty()
+                    || !standIns.hasMembersOn(agency, otherBody, framework.register()))
         .orElse(true);
   }
 
