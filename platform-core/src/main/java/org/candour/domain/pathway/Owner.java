@@ -184,7 +184,10 @@ public sealed interface Owner {
                 .anyMatch(offer -> offer.seat().countsOrVotes());
   }
 
-  /** A set of agencies that each owe their own response. */
+  /**
+   * A set of agencies that each owe their own response. {@link #isHeldBy} does not know which of
+   * them a review has asked, so it must not grant access on its own.
+   */
   sealed interface ByAgency extends Owner {
     /** Returns the agencies that owe a response, sorted by id, given those named as involved. */
     SortedSet<String> asked(Set<String> involved, Register register);

@@ -72,7 +72,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
         .flatMap(
             step ->
                 awaited(review, step)
-                    .filter(other -> !reader.holds(other.step().owner(), review))
+                    .filter(other -> !reader.owns(review, other))
                     .map(other -> hidden(review, step.step(), other.step())));
   }
 

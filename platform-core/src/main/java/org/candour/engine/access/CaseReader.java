@@ -118,16 +118,19 @@ final class CaseReader {
     if (!CaseParticipants.isActive(step)) {
       return false;
     }
-    Owner owner = step.step().owner();
-    boolean owes =
-        owner instanceof Owner.ByAgency
-            ? step.agencies().stream().anyMatch(this::represents)
-            : holds(owner, review);
-    return owes
+    return owns(review, step)
         || mayExtend(review, step)
         || ((step.step().items().people().isPresent()
                 || step.step().items().isFor(StepItems.ForEach.PROMISE))
             && contactHandlers().isLead(person));
+  }
+
+  /** Whether the step is theirs. A step that each agency answers belongs only to those asked. */
+  boolean owns(ReviewStatus review, StepStatus step) {
+    Owner owner = step.step().owner();
+    return owner instanceof Owner.ByAgency
+        ? step.agencies().stream().anyMatch(this::represents)
+        : holds(owner, review);
   }
 
   /** Whether an agency that they speak for has been asked for a return in any review. */

@@ -49,6 +49,14 @@ record CaseContext(
         person(), authority.day(), authority.seats(framework, assessment.facts()));
   }
 
+  /** Whether the step is the caller's. One that each agency answers belongs only to those asked. */
+  boolean owns(StepStatus status) {
+    Owner owner = status.step().owner();
+    return owner instanceof Owner.ByAgency
+        ? status.agencies().stream().anyMatch(this::worksFor)
+        : holds(owner);
+  }
+
   /** Returns whether the caller is in the business unit, which records on behalf of others. */
   boolean isBusinessUnit() {
     return authority.isBusinessUnit(person());

@@ -56,8 +56,7 @@ record LearningValidator(
 
   /** A scrutineer changes no case, but can record the findings of a matter that is their own. */
   private void requireReader(ReviewStatus review) {
-    if (!review.type().isMatter()
-        || review.type().steps().stream().noneMatch(step -> context.holds(step.owner()))) {
+    if (!review.type().isMatter() || review.steps().stream().noneMatch(context::owns)) {
       result.addViolation(context.outsiderRefusal());
     }
     if (!readership.readsCase(caseFile, context.assessment(), context.proposal().by().person())) {

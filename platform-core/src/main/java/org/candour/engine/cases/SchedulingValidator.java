@@ -103,7 +103,7 @@ final class SchedulingValidator {
                   "“" + step.name() + "” has already been recorded, so its date cannot be changed.")
               .withRemedy("If the record is wrong, correct that entry."));
     }
-    if (!context.isBusinessUnit() && !context.holds(step.owner())) {
+    if (!context.isBusinessUnit() && !context.owns(status)) {
       result.addViolation(
           Reason.authority(
                   "The date of “"

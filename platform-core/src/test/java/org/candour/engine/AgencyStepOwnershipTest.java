@@ -1,0 +1,94 @@
+package org.candour.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.engine.PeopleFixtures.DIRECTOR;
+import static org.candour.engine.PeopleFixtures.HEAD;
+import static org.candour.engine.PeopleFixtures.INSPECTOR;
+import static org.candour.engine.TestDates.day;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.HiddenStep;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+/** The council, the police and health are asked for a return; the head teacher's agency is not. */
+@DisplayName("A step that each involved agency answers")
+class AgencyStepOwnershipTest {
+  private static final JournalEvent PLANNED =
+      new ProgressEvent.DayPlanned("r1", "returns", new OnDate(day("Thu 5 Mar 2026")));
+
+  @Test
+  void can_be_given_a_date_only_by_an_agency_that_was_asked() {
+    CaseScenario asked = CaseScenario.referred().asked();
+
+    assertThat(asked.by(INSPECTOR).does(PLANNED).step("returns").planned()).isPresent();
+    assertThat(CaseScenario.messages(asked.by(HEAD).isRefused(PLANNED)))
+        .singleElement()
+        .asString()
+        .contains("can only be set by");
+  }
+
+  @Test
+  void is_hidden_from_the_owner_of_a_step_that_is_blind_to_it() {
+    assertThat(hiddenFrom(HEAD, "head")).containsExactly("returns");
+  }
+
+  @Test
+  void is_not_hidden_from_such_an_owner_whose_agency_must_answer_it() {
+    assertThat(hiddenFrom(INSPECTOR, "inspector")).isEmpty();
+  }
+
+  private static List<String> hiddenFrom(PersonId person, String post) {
+    CaseScenario story =
+        CaseScenario.referred(
+                CaseScenario.blank(
+                    Northshire.version(1, day("Thu 1 Jan 2026"), withBlindOpinion(post)),
+                    "Mon 2 Mar 2026 9:00"),
+                false)
+            .asked()
+            .by(DIRECTOR)
+            .does(CaseScenario.returns("council"));
+    return Engine.visibleTo(story.caseFile(), story.assessment(), person).unseen().stream()
+        .map(HiddenStep::step)
+        .map(Step::id)
+        .toList();
+  }
+
+  private static ReviewType withBlindOpinion(String post) {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
+    List<Step> steps = new ArrayList<>(plain.steps());
+    steps.add(
+        PathwayFixtures.duty(
+                "opinion",
+                "Give an opinion",
+                "NS-K-30",
+                new Owner.HolderOf(post, post),
+                StepGuard.none())
+            .step());
+    return new ReviewType(
+        plain.id(),
+        plain.name(),
+        plain.concept(),
+        plain.rule(),
+        plain.onlyWhen(),
+        plain.tests(),
+        plain.referral(),
+        steps,
+        List.of(),
+        Optional.empty(),
+        Map.of("opinion", Set.of("returns")),
+        Optional.empty());
+  }
+}
