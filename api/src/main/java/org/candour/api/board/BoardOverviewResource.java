@@ -47,8 +47,8 @@ public class BoardOverviewResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response word(
-      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String audience) {
-    return DownloadResponses.word(paper(year, audience));
+      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
+    return DownloadResponses.word(paper(year, purpose));
   }
 
   @GET
@@ -56,8 +56,8 @@ public class BoardOverviewResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response pdf(
-      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String audience) {
-    return DownloadResponses.pdf(paper(year, audience));
+      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
+    return DownloadResponses.pdf(paper(year, purpose));
   }
 
   @GET
@@ -81,11 +81,11 @@ public class BoardOverviewResource {
         .orElseThrow(ProblemException::notFound);
   }
 
-  /** Any audience gets the safer version, so that a misspelt one discloses nothing. */
-  private GeneratedPaper paper(@Nullable String year, @Nullable String audience) {
+  /** Any purpose gets the safer version, so that a misspelt one discloses nothing. */
+  private GeneratedPaper paper(@Nullable String year, @Nullable String purpose) {
     return casework
         .boardOverview()
-        .paper(callers.tenantUser(partnership), Optional.ofNullable(year), audience != null)
+        .paper(callers.tenantUser(partnership), Optional.ofNullable(year), purpose != null)
         .orElseThrow(ProblemException::notFound);
   }
 }

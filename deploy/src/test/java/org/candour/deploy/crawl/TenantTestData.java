@@ -741,7 +741,6 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             .findFirst()
             .orElseThrow();
     all.put("period", period);
-    all.put("for", "publication");
     all.put("purpose", "publication");
     all.put("{partnership}/reports:reference", matter.path("reference").asText());
     for (String where : List.of("/reports/{register}", "PeriodReport")) {

@@ -37,9 +37,9 @@ public class BoardPaperDownload {
   @Heavy
   public Response word(
       @QueryParam("year") @Nullable String year,
-      @QueryParam("for") @Nullable String audience,
+      @QueryParam("purpose") @Nullable String purpose,
       @Context SecurityContext security) {
-    return DownloadResponses.word(paper(year, audience, security));
+    return DownloadResponses.word(paper(year, purpose, security));
   }
 
   @GET
@@ -47,9 +47,9 @@ public class BoardPaperDownload {
   @Heavy
   public Response pdf(
       @QueryParam("year") @Nullable String year,
-      @QueryParam("for") @Nullable String audience,
+      @QueryParam("purpose") @Nullable String purpose,
       @Context SecurityContext security) {
-    return DownloadResponses.pdf(paper(year, audience, security));
+    return DownloadResponses.pdf(paper(year, purpose, security));
   }
 
   @GET
@@ -66,13 +66,13 @@ public class BoardPaperDownload {
   }
 
   private GeneratedPaper paper(
-      @Nullable String year, @Nullable String audience, SecurityContext security) {
+      @Nullable String year, @Nullable String purpose, SecurityContext security) {
     return casework
         .boardOverview()
         .paper(
             PageCallerResolver.tenantUser(partnership, security),
             Optional.ofNullable(year),
-            audience != null)
+            purpose != null)
         .orElseThrow(NotFoundException::new);
   }
 }
