@@ -17,6 +17,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
+import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.HiddenStep;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /** The council, the police and health are asked for a return; the head teacher's agency is not. */
 @DisplayName("A step that each involved agency answers")
 class AgencyStepOwnershipTest {
+  private static final Owner INVOLVED = new Owner.EachInvolvedAgency("each involved agency");
   private static final JournalEvent PLANNED =
       new ProgressEvent.DayPlanned("r1", "returns", new OnDate(day("Thu 5 Mar 2026")));
 
@@ -41,6 +43,31 @@ class AgencyStepOwnershipTest {
   }
 
   @Test
+  void belongs_to_the_asked_agencies_even_if_it_has_no_deadline() {
+    CaseScenario asked = askedFor(returns().step());
+
+    assertThat(asked.step("returns").due()).isEmpty();
+    assertThat(asked.by(INSPECTOR).does(PLANNED).step("returns").planned()).isPresent();
+    assertThat(CaseScenario.messages(asked.by(HEAD).isRefused(PLANNED)))
+        .singleElement()
+        .asString()
+        .contains("can only be set by");
+  }
+
+  @Test
+  void can_be_extended_by_each_involved_agency_and_no_other_if_the_policy_says_so() {
+    CaseScenario asked = askedFor(extendableByInvolvedAgencies());
+    JournalEvent extended = CaseScenario.extended("returns", "NS-H-03", "Fri 20 Mar 2026");
+
+    assertThat(asked.by(INSPECTOR).does(extended).caseFile().journal())
+        .hasSize(asked.caseFile().journal().size() + 1);
+    assertThat(CaseScenario.messages(asked.by(HEAD).isRefused(extended)))
+        .singleElement()
+        .asString()
+        .contains("each involved agency");
+  }
+
+  @Test
   void is_hidden_from_the_owner_of_a_step_that_is_blind_to_it() {
     assertThat(hiddenFrom(HEAD, "head")).containsExactly("returns");
   }
@@ -50,16 +77,43 @@ class AgencyStepOwnershipTest {
     assertThat(hiddenFrom(INSPECTOR, "inspector")).isEmpty();
   }
 
+  private static DutyBuilder returns() {
+    return PathwayFixtures.duty(
+        "returns", "Return what you hold", "NS-K-04", INVOLVED, PathwayFixtures.after("request"));
+  }
+
+  private static Step extendableByInvolvedAgencies() {
+    TimeLimit limit =
+        PathwayFixtures.within("NS-H-03", PathwayFixtures.elapsed(10), PathwayFixtures.REFERRAL);
+    TimeLimit.Extension extension =
+        new TimeLimit.Extension(
+            RuleFixtures.rule("NS-H-04", "An agency may take more time."), List.of(INVOLVED));
+    return returns()
+        .by(new TimeLimit(limit.rule(), limit.shape(), false, Optional.of(extension)))
+        .step();
+  }
+
+  private static CaseScenario askedFor(Step returns) {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
+    return asked(
+        PathwayFixtures.with(
+            plain,
+            plain.steps().stream()
+                .map(step -> step.id().equals("returns") ? returns : step)
+                .toList()));
+  }
+
+  private static CaseScenario asked(ReviewType type) {
+    return CaseScenario.referred(
+            CaseScenario.blank(
+                Northshire.version(1, day("Thu 1 Jan 2026"), type), "Mon 2 Mar 2026 9:00"),
+            false)
+        .asked();
+  }
+
   private static List<String> hiddenFrom(PersonId person, String post) {
     CaseScenario story =
-        CaseScenario.referred(
-                CaseScenario.blank(
-                    Northshire.version(1, day("Thu 1 Jan 2026"), withBlindOpinion(post)),
-                    "Mon 2 Mar 2026 9:00"),
-                false)
-            .asked()
-            .by(DIRECTOR)
-            .does(CaseScenario.returns("council"));
+        asked(withBlindOpinion(post)).by(DIRECTOR).does(CaseScenario.returns("council"));
     return Engine.visibleTo(story.caseFile(), story.assessment(), person).unseen().stream()
         .map(HiddenStep::step)
         .map(Step::id)

@@ -17,6 +17,7 @@ import org.candour.domain.pathway.TimeLimit;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewAgencies;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -129,7 +130,7 @@ final class CaseReader {
   boolean owns(ReviewStatus review, StepStatus step) {
     Owner owner = step.step().owner();
     return owner instanceof Owner.ByAgency
-        ? step.agencies().stream().anyMatch(this::represents)
+        ? agencies(review).askedFor(step).stream().anyMatch(this::represents)
         : holds(owner, review);
   }
 
@@ -214,7 +215,14 @@ final class CaseReader {
         .toList();
   }
 
+  private ReviewAgencies agencies(ReviewStatus review) {
+    return new ReviewAgencies(caseFile, assessment.knownAt(), review);
+  }
+
   boolean holds(Owner owner, ReviewStatus review) {
+    if (owner instanceof Owner.EachInvolvedAgency) {
+      return agencies(review).involved().stream().anyMatch(this::represents);
+    }
     return caseFile
             .frameworks()
             .version(review.version())

@@ -17,7 +17,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.ReviewAgencies;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -76,10 +76,8 @@ public record PaperAccessPolicy(
 
   /** The owner alone cannot tell, because which agencies are involved depends on the review. */
   private boolean representsInvolvedAgency(PersonId person, Authority authority) {
-    return new CaseJournalIndex(at, caseFile)
-        .review(review.review()).stream()
-            .flatMap(index -> index.involved().stream())
-            .anyMatch(agency -> authority.represents(person, agency));
+    return new ReviewAgencies(caseFile, at, review)
+        .involved().stream().anyMatch(agency -> authority.represents(person, agency));
   }
 
   private boolean permits(Paper.Access access, PersonId person) {

@@ -17,8 +17,7 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
-import org.candour.engine.assessment.CaseJournalIndex;
-import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewAgencies;
 import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessRecord;
@@ -136,10 +135,7 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
   }
 
   private Set<String> involved() {
-    return new CaseJournalIndex(whole.knownAt(), caseFile)
-        .review(review.review())
-        .map(ReviewJournalIndex::involved)
-        .orElse(Set.of());
+    return new ReviewAgencies(caseFile, whole.knownAt(), review).involved();
   }
 
   /**

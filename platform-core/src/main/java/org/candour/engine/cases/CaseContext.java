@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.candour.domain.framework.Framework;
@@ -14,8 +15,11 @@ import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.DisagreementBlocks;
 import org.candour.engine.assessment.InvitedReconsideration;
+import org.candour.engine.assessment.ReviewAgencies;
+import org.candour.engine.assessment.ReviewJournalIndex;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.Authority;
@@ -30,7 +34,11 @@ import org.candour.engine.validation.ValidationResult;
  * @param authority the current appointments, including the business unit and the scrutineer
  */
 record CaseContext(
-    Assessment assessment, Framework framework, Authority authority, Proposal proposal) {
+    CaseFile caseFile,
+    Assessment assessment,
+    Framework framework,
+    Authority authority,
+    Proposal proposal) {
 
   EventTime happened() {
     return proposal.happened();
@@ -44,17 +52,40 @@ record CaseContext(
     return proposal.by().person();
   }
 
+  /** Whether the caller may act for the owner in the reviews that the proposal concerns. */
   boolean holds(Owner owner) {
+    if (!(owner instanceof Owner.EachInvolvedAgency)) {
+      return holdsBeforeReferral(owner);
+    }
+    List<String> concerned =
+        proposal.what().stream()
+            .flatMap(event -> ReviewJournalIndex.reviewOf(event).stream())
+            .toList();
+    List<ReviewStatus> reviews =
+        assessment.reviews().stream()
+            .filter(review -> concerned.isEmpty() || concerned.contains(review.review()))
+            .toList();
+    return !reviews.isEmpty()
+        && reviews.stream()
+            .allMatch(review -> agencies(review).involved().stream().anyMatch(this::worksFor));
+  }
+
+  /** No agency has been named yet, so any agency may consider itself involved. */
+  boolean holdsBeforeReferral(Owner owner) {
     return owner.isHeldBy(
         person(), authority.day(), authority.seats(framework, assessment.facts()));
   }
 
   /** Whether the step is the caller's. One that each agency answers belongs only to those asked. */
-  boolean owns(StepStatus status) {
+  boolean owns(ReviewStatus review, StepStatus status) {
     Owner owner = status.step().owner();
     return owner instanceof Owner.ByAgency
-        ? status.agencies().stream().anyMatch(this::worksFor)
+        ? agencies(review).askedFor(status).stream().anyMatch(this::worksFor)
         : holds(owner);
+  }
+
+  private ReviewAgencies agencies(ReviewStatus review) {
+    return new ReviewAgencies(caseFile, assessment.knownAt(), review);
   }
 
   /** Returns whether the caller is in the business unit, which records on behalf of others. */

@@ -57,7 +57,8 @@ public record CaseProposalValidator(
       ValidationResult result = new ValidationResult(proposal.allowsGaps());
       Map<String, Value> answered = FactsAnswered.in(event, framework.get());
       Assessment withKnownFacts = assessment.withFacts(answered);
-      CaseContext context = new CaseContext(withKnownFacts, framework.get(), authority, proposal);
+      CaseContext context =
+          new CaseContext(then, withKnownFacts, framework.get(), authority, proposal);
       CaseEventValidator.validate(event, context, then, readership, result);
       new DocumentValidator(withKnownFacts, then.journal(), result).validate(event);
       CaseEventValidator.checkNotInFuture(answered, context, result);

@@ -56,7 +56,8 @@ record LearningValidator(
 
   /** A scrutineer changes no case, but can record the findings of a matter that is their own. */
   private void requireReader(ReviewStatus review) {
-    if (!review.type().isMatter() || review.steps().stream().noneMatch(context::owns)) {
+    if (!review.type().isMatter()
+        || review.steps().stream().noneMatch(step -> context.owns(review, step))) {
       result.addViolation(context.outsiderRefusal());
     }
     if (!readership.readsCase(caseFile, context.assessment(), context.proposal().by().person())) {

@@ -46,7 +46,7 @@ final class MatterValidator {
       return;
     }
     List<Owner> by = type.referral().by();
-    if (!context.isBusinessUnit() && by.stream().noneMatch(context::holds)) {
+    if (!context.isBusinessUnit() && by.stream().noneMatch(context::holdsBeforeReferral)) {
       List<String> who =
           Stream.concat(by.stream().map(Owner::said), Stream.of("the business unit")).toList();
       result.addViolation(

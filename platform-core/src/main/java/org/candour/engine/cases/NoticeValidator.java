@@ -37,6 +37,7 @@ final class NoticeValidator {
   private static CaseContext asReport(CaseContext context) {
     Proposal proposal = context.proposal();
     return new CaseContext(
+        context.caseFile(),
         context.assessment(),
         context.framework(),
         context.authority(),

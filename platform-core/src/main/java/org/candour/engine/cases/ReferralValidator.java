@@ -85,7 +85,7 @@ public final class ReferralValidator {
         context.isBusinessUnit()
             || (referral.by().isEmpty()
                 ? context.mayRecordContent()
-                : referral.by().stream().anyMatch(context::holds));
+                : referral.by().stream().anyMatch(context::holdsBeforeReferral));
     if (!may) {
       String who = referral.by().stream().map(Owner::name).collect(Collectors.joining(", "));
       result.addViolation(

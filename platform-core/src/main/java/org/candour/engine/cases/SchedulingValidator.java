@@ -10,6 +10,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.EscalationPosition;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.assessment.StepStatus.State;
 import org.candour.engine.validation.ValidationResult;
@@ -86,12 +87,19 @@ final class SchedulingValidator {
   static void validateDay(DayPlanned dayPlanned, CaseContext context, ValidationResult result) {
     context
         .review(dayPlanned.review(), result)
-        .flatMap(r -> context.step(r, dayPlanned.step(), Step.class, result))
-        .ifPresent(status -> validateDay(dayPlanned, status, context, result));
+        .ifPresent(
+            review ->
+                context
+                    .step(review, dayPlanned.step(), Step.class, result)
+                    .ifPresent(status -> validateDay(dayPlanned, review, status, context, result)));
   }
 
   private static void validateDay(
-      DayPlanned dayPlanned, StepStatus status, CaseContext context, ValidationResult result) {
+      DayPlanned dayPlanned,
+      ReviewStatus review,
+      StepStatus status,
+      CaseContext context,
+      ValidationResult result) {
     Step step = status.step();
     if (status.state() == State.NOT_ASKED) {
       result.addViolation(context.notRequiredReason(status));
@@ -103,7 +111,7 @@ final class SchedulingValidator {
                   "“" + step.name() + "” has already been recorded, so its date cannot be changed.")
               .withRemedy("If the record is wrong, correct that entry."));
     }
-    if (!context.isBusinessUnit() && !context.owns(status)) {
+    if (!context.isBusinessUnit() && !context.owns(review, status)) {
       result.addViolation(
           Reason.authority(
                   "The date of “"
