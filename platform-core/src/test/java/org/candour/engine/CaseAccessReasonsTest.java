@@ -29,6 +29,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.access.AccessDecision;
+import org.candour.engine.access.AccessProfile;
 import org.candour.engine.access.Parties;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.meetings.BodyFile;
@@ -66,7 +67,14 @@ class CaseAccessReasonsTest {
   }
 
   private static AccessDecision accessDecision(CaseScenario story, PersonId person) {
-    return Engine.checkAccess(story.caseFile(), story.assessment(), person);
+    CaseFile file = story.caseFile();
+    AccessDecision decision = Engine.checkAccess(file, story.assessment(), person);
+    AccessProfile profile =
+        Engine.accessProfile(
+            file.frameworks(), file.appointments(), person, story.assessment().about());
+    assertEquals(
+        decision, Engine.checkAccess(file, story.assessment(), profile), "from the profile");
+    return decision;
   }
 
   private static boolean hasAccess(CaseScenario story, PersonId person) {

@@ -153,7 +153,12 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
                 "CANDOUR_BACKUPS_BEFORE_UPGRADE", "0",
                 "CANDOUR_MAIL_FROM", "candour@example.org",
                 "CANDOUR_ADDRESS_PUBLIC", "http://127.0.0.1:" + port),
-            List.of("-Xmx2g", "-XX:+UseParallelGC", "-Xlog:gc:file=" + gcLog));
+            List.of(
+                "-Xms2g",
+                "-Xmx2g",
+                "-XX:+UseParallelGC",
+                "-XX:+UseTransparentHugePages",
+                "-Xlog:gc:file=" + gcLog));
     try {
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
       return new HostedService(

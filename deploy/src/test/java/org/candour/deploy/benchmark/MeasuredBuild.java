@@ -17,7 +17,7 @@ import org.candour.deploy.launch.RunningService;
 /** A build of the service, started as in production, with a user signed in to its demo. */
 record MeasuredBuild(RunningService service, HttpClient http, String cookies, String token)
     implements AutoCloseable {
-  /** The options of the shipped systemd unit that affect speed. */
+  /** The heap limit and garbage collector of the shipped systemd unit. */
   private static final List<String> PRODUCTION = List.of("-Xmx2g", "-XX:+UseParallelGC");
 
   /**

@@ -75,9 +75,10 @@ public record ActionAccessPolicy(RequestContext request) {
 
   private Optional<VisibleActions> visibleIn(
       CaseRow row, CaseFile caseFile, Assessment assessment) {
-    CaseVisibilityFilter visibility = Engine.visibility(caseFile, assessment, request.person());
+    CaseVisibilityFilter visibility =
+        Engine.visibility(caseFile, assessment, request.accessProfile());
     boolean whole =
-        Engine.checkAccess(caseFile, assessment, request.person()).open()
+        Engine.checkAccess(caseFile, assessment, request.accessProfile()).open()
             && Engine.outstandingDeclarations(caseFile, assessment, request.person()).isEmpty();
     ActionPlan plan =
         whole ? visibility.of(assessment).assessment().plan() : visibility.ownActions();

@@ -1,6 +1,8 @@
 package org.candour.application.actions;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.ReadKind;
@@ -14,8 +16,21 @@ import org.candour.engine.assessment.ActionStatus.State;
  * Lists the caller's open post-review actions and, for the business unit, those awaiting
  * acceptance.
  */
-public record AssignedActionQuery(RequestContext request) {
+public final class AssignedActionQuery {
   private static final int MAX_SUMMARY_LENGTH = 150;
+
+  private final RequestContext request;
+
+  /** By case id, because a user often owns several actions of one case. */
+  private final Map<String, Optional<ActionAccessPolicy.VisibleActions>> cases = new HashMap<>();
+
+  public AssignedActionQuery(RequestContext request) {
+    this.request = request;
+  }
+
+  public RequestContext request() {
+    return request;
+  }
 
   /**
    * An action's summary for a list.
@@ -37,9 +52,11 @@ public record AssignedActionQuery(RequestContext request) {
 
   /** Loads an action's summary from its case and logs the access. */
   public Optional<Summary> summarise(ActionItem item) {
-    String caseId = item.row().caseId();
-    return Optional.ofNullable(
-            new ActionAccessPolicy(request).visibleIn(List.of(caseId)).get(caseId))
+    return cases
+        .computeIfAbsent(
+            item.row().caseId(),
+            id ->
+                Optional.ofNullable(new ActionAccessPolicy(request).visibleIn(List.of(id)).get(id)))
         .flatMap(
             seen -> seen.plan().action(item.row().action()).map(action -> summarise(seen, action)));
   }

@@ -45,7 +45,10 @@ final class CaseJournalCache {
     return read;
   }
 
-  /** The same for several cases, by id, with one query for those that are not cached. */
+  /**
+   * The same for several cases, by id, with one query for those that are not cached. A list does
+   * not displace the cases that users have opened.
+   */
   Map<String, PartnershipData.Journal> loadAll(
       PartnershipId partnership, List<CaseRow> rows, JournalRepository journals) {
     Map<String, PartnershipData.Journal> all = new HashMap<>();
@@ -61,7 +64,7 @@ final class CaseJournalCache {
         .forEach(
             (id, entries) -> {
               PartnershipData.Journal read = with(PartnershipData.Journal.empty(), id, entries);
-              kept.put(List.of(partnership.value(), id), read);
+              kept.putIfRoom(List.of(partnership.value(), id), read);
               all.put(id, read);
             });
     return all;

@@ -238,7 +238,7 @@ public final class PartnershipData {
 
   /**
    * The same for the cases on a page, whose journals are taken from the shared cache and added to
-   * it. Work on all of a partnership's cases would evict those of other users.
+   * it while it has room. Work on all of a partnership's cases would fill it.
    */
   public List<StoredCase> listedCases(List<CaseRow> rows) {
     return written.isEmpty() && rows.size() <= BatchedCases.MAX_CASES

@@ -32,6 +32,16 @@ final class RecentJournals {
     return Optional.ofNullable(kept.get(key));
   }
 
+  /**
+   * Keeps a journal only if that evicts no other. Journals that replace each other live long enough
+   * to fill the old generation, and collecting it pauses the whole node.
+   */
+  synchronized void putIfRoom(List<String> key, PartnershipData.Journal journal) {
+    if (kept.containsKey(key) || entries + journal.entries().size() <= maxEntries) {
+      put(key, journal);
+    }
+  }
+
   synchronized void put(List<String> key, PartnershipData.Journal journal) {
     PartnershipData.Journal before = kept.remove(key);
     entries -= before == null ? 0 : before.entries().size();

@@ -109,10 +109,11 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
   private CaseProgress visibleIn(CaseFile caseFile) {
     Assessment assessment = Engine.assess(caseFile, request.now(), request.now());
     CaseProgress nothing = new CaseProgress(List.of(), List.of());
-    if (!Engine.checkAccess(caseFile, assessment, request.person()).open()) {
+    if (!Engine.checkAccess(caseFile, assessment, request.accessProfile()).open()) {
       return nothing;
     }
-    VisibleCase visible = Engine.visibleTo(caseFile, assessment, assessment, request.person());
+    VisibleCase visible =
+        Engine.visibility(caseFile, assessment, request.accessProfile()).of(assessment);
     if (!visible.toDeclare().isEmpty()) {
       return nothing;
     }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
@@ -46,16 +47,29 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     return decisions().apply(person);
   }
 
+  /** The same from the person's profile at the assessment's time, which a list computes once. */
+  public AccessDecision of(AccessProfile profile) {
+    return decisions(person -> profile).apply(profile.person());
+  }
+
+  AccessProfile profile(PersonId person) {
+    return AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
+  }
+
   /** Decides for any number of people, finding the case's parties at most once. */
   public Function<PersonId, AccessDecision> decisions() {
+    return decisions(this::profile);
+  }
+
+  private Function<PersonId, AccessDecision> decisions(Function<PersonId, AccessProfile> profiles) {
     AccessRecord record = AccessRecord.of(caseFile.journal());
     List<Party> current = new LazyList<>(() -> List.copyOf(currentParties(record)));
     List<Party> legacy = new LazyList<>(() -> new LegacyAgencyAccess(caseFile).all().toList());
-    return person -> decide(person, record, current, legacy);
+    return person -> decide(person, record, () -> reasons(profiles.apply(person), current, legacy));
   }
 
   private AccessDecision decide(
-      PersonId person, AccessRecord record, List<Party> current, List<Party> legacy) {
+      PersonId person, AccessRecord record, Supplier<List<AccessReason>> reasons) {
     LocalDate day = LondonTime.dayOf(whole.about());
     if (record.excluded().containsKey(person)
         || caseFile.appointmentsAt(whole.about()).heldBy(person, day).isEmpty()) {
@@ -65,21 +79,19 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     Authority authority =
         Authority.at(whole.about(), caseFile.frameworks(), caseFile.appointments());
     return authority.partnershipWidePost(person).isPresent()
-        ? new AccessDecision(true, new LazyList<>(() -> reasons(person, day, current, legacy)))
-        : new AccessDecision(reasons(person, day, current, legacy));
+        ? new AccessDecision(true, new LazyList<>(reasons))
+        : new AccessDecision(reasons.get());
   }
 
   private List<AccessReason> reasons(
-      PersonId person, LocalDate day, List<Party> current, List<Party> legacy) {
-    AccessProfile profile =
-        AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
+      AccessProfile profile, List<Party> current, List<Party> legacy) {
     Map<String, AccessReason> grounds = new LinkedHashMap<>();
     profile
         .everyCase()
         .ifPresent(post -> add(grounds, new AccessReason(post, true, Optional.empty())));
     Consumer<Party> addIfMember =
         party -> {
-          if (party.appliesOn(day) && profile.parties().contains(party.code())) {
+          if (party.appliesOn(profile.day()) && profile.parties().contains(party.code())) {
             add(grounds, new AccessReason(party.why(), false, party.until()));
           }
         };
@@ -107,11 +119,9 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   }
 
   /** The reviews that a person outside the business unit reads in full. */
-  Set<String> reviewsReadBy(PersonId person) {
-    AccessProfile profile =
-        AccessProfile.of(caseFile.frameworks(), caseFile.appointments(), person, whole.about());
+  Set<String> reviewsReadBy(AccessProfile profile) {
     AccessRecord record = AccessRecord.of(caseFile.journal());
-    if (record.excluded().containsKey(person)) {
+    if (record.excluded().containsKey(profile.person())) {
       return Set.of();
     }
     Map<String, List<Party>> readers = readers(record);

@@ -38,13 +38,20 @@ final class CaseReader {
   private @Nullable Set<Long> sharedDocuments;
 
   CaseReader(CaseFile caseFile, Assessment assessment, PersonId person) {
+    this(caseFile, assessment, person, Optional.empty());
+  }
+
+  CaseReader(
+      CaseFile caseFile, Assessment assessment, PersonId person, Optional<AccessProfile> profile) {
     this.caseFile = caseFile;
     this.assessment = assessment;
     this.person = person;
     this.authority =
         Authority.at(assessment.about(), caseFile.frameworks(), caseFile.appointments());
     this.audits = authority.partnershipWidePost(person).isPresent();
-    this.reviews = audits ? Set.of() : new AccessRules(caseFile, assessment).reviewsReadBy(person);
+    AccessRules rules = new AccessRules(caseFile, assessment);
+    this.reviews =
+        audits ? Set.of() : rules.reviewsReadBy(profile.orElseGet(() -> rules.profile(person)));
   }
 
   PersonId person() {

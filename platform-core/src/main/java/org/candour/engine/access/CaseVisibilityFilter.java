@@ -39,12 +39,22 @@ import org.candour.engine.validation.KnownEntry;
  * disclosure; and {@link AnswerRedactor} applies the framework's own limits on papers.
  *
  * @param now the case at present: a person's current roles also govern a view of the past
+ * @param profile the person's profile at that time, if it has already been computed
  */
-public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId person) {
+public record CaseVisibilityFilter(
+    CaseFile caseFile, Assessment now, PersonId person, Optional<AccessProfile> profile) {
   /** Explains to a person who is not a full reader why the case is incomplete. */
   public static final Reason LEAST_DISCLOSURE =
       Reason.authority("You can see only the parts of this case that you need for your own tasks.")
           .withRemedy("Ask the business unit if you need to see more.");
+
+  public CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId person) {
+    this(caseFile, now, person, Optional.empty());
+  }
+
+  private CaseReader reader() {
+    return new CaseReader(caseFile, now, person, profile);
+  }
 
   /**
    * Filters a case.
@@ -56,7 +66,7 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
     if (!toDeclare.isEmpty()) {
       return VisibleCase.awaiting(toDeclare, assessment);
     }
-    CaseReader reader = new CaseReader(caseFile, now, person);
+    CaseReader reader = reader();
     BlindSteps blind = new BlindSteps(reader, assessment);
     List<HiddenStep> unseen = blind.hidden();
     if (unseen.isEmpty()) {
@@ -140,12 +150,12 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
 
   /** Whether the person may see and record contact with the family and practitioners. */
   public boolean handlesContacts() {
-    return new CaseReader(caseFile, now, person).handlesContacts();
+    return reader().handlesContacts();
   }
 
   /** Whether the person is a full reader of a review. They may still have to make declarations. */
   public boolean reads(String review) {
-    return new CaseReader(caseFile, now, person).reads(review);
+    return reader().reads(review);
   }
 
   /**
@@ -153,7 +163,7 @@ public record CaseVisibilityFilter(CaseFile caseFile, Assessment now, PersonId p
    * that they own, unless these derive from a step that is blind to them.
    */
   public ActionPlan ownActions() {
-    BlindSteps blind = new BlindSteps(new CaseReader(caseFile, now, person), now);
+    BlindSteps blind = new BlindSteps(reader(), now);
     List<JournalEntry> journal = blind.without(blind.hidden(), caseFile.journal());
     ActionPlan plan =
         now.plan().isEmpty() ? now.plan() : ActionPlan.of(KnownEntry.upTo(now.knownAt(), journal));
