@@ -158,6 +158,7 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
                 "-Xmx2g",
                 "-XX:+UseParallelGC",
                 "-XX:+UseTransparentHugePages",
+                "-XX:MetaspaceSize=512m",
                 "-Xlog:gc:file=" + gcLog));
     try {
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
