@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.temporal.TemporalAdjusters;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
@@ -161,7 +163,12 @@ class CorrectionsIT extends BrowserTest {
     v.assertShows("Enter the day");
     assertAccessible(page);
     screenshot(page, "plan-day");
-    v.date("on", LocalDate.now(ZoneId.of("Europe/London")).plusMonths(8));
+    // The second Wednesday of a month is never a bank holiday, so the form shows no warning.
+    v.date(
+        "on",
+        LocalDate.now(ZoneId.of("Europe/London"))
+            .plusMonths(8)
+            .with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.WEDNESDAY)));
     v.press("Record");
     v.assertShows("Your changes have been recorded");
     page.navigate(aCase + "/steps");
