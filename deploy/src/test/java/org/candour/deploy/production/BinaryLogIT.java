@@ -1,6 +1,7 @@
 package org.candour.deploy.production;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -36,8 +37,9 @@ import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Run by {@code deploy/binary-log}, with a database server that is not bundled. */
 @EnabledIfSystemProperty(named = "candour.test.logging-server", matches = ".+")
@@ -50,11 +52,18 @@ class BinaryLogIT {
   private final Path binlog = Path.of(System.getProperty("candour.test.binlog", ""));
   private final Path folder = Path.of("target/it", "log-" + UUID.randomUUID());
 
-  /** Nothing is lost or duplicated, even if it was written during the backup. */
-  @Test
-  void together_restore_to_the_last_second() throws Exception {
+  /**
+   * Nothing is lost or duplicated, even if it was written during the backup. Without the privilege,
+   * a backup of MySQL records GTIDs instead of a position.
+   */
+  @ParameterizedTest(name = "with the REPLICATION CLIENT privilege: {0}")
+  @ValueSource(booleans = {true, false})
+  void together_restore_to_the_last_second(boolean privileged) throws Exception {
     try (BinlogServer from = BinlogServer.start(programs);
         BinlogServer to = BinlogServer.start(programs)) {
+      if (privileged) {
+        from.run("grant replication client on *.* to " + BinlogServer.OWNER);
+      }
       Schema.migrate(from.url(), BinlogServer.OWNER, BinlogServer.PASSWORD, "candour_app", "app");
       try (CloseableStore store =
           StandaloneStoreFactory.open(from.url(), "candour_app", "app", WRITERS)) {
@@ -123,6 +132,7 @@ class BinaryLogIT {
   private List<String> logPosition(BinlogServer from) throws IOException {
     JsonNode log =
         new ObjectMapper().readTree(folder.resolve("backup/backup.json").toFile()).path("log");
+    assertFalse(log.isEmpty(), "the backup records where the log continues");
     List<String> where = new ArrayList<>();
     String first = log.path("file").asText("log.000001");
     where.add(

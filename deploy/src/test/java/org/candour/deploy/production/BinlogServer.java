@@ -48,7 +48,10 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
             "--log-bin=log",
             "--server-id=1",
             "--log-bin-trust-function-creators=1");
-    serve.add(maria ? "--basedir=" + programs : "--mysqlx=OFF");
+    serve.addAll(
+        maria
+            ? List.of("--basedir=" + programs)
+            : List.of("--mysqlx=OFF", "--gtid-mode=ON", "--enforce-gtid-consistency=ON"));
     asUser(serve);
     Process process =
         new ProcessBuilder(serve)
