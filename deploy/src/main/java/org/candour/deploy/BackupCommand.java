@@ -59,7 +59,7 @@ final class BackupCommand {
       System.err.println(
           "Usage: java -jar candour.jar "
               + arguments.get(0)
-              + " FOLDER [KEYS-FOLDER] (the default for KEYS-FOLDER is FOLDER-keys)");
+              + " FOLDER [KEYS-FOLDER | no-keys] (the default for KEYS-FOLDER is FOLDER-keys)");
       return EXIT_FAILURE;
     }
     try {

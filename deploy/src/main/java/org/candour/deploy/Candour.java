@@ -34,7 +34,7 @@ public final class Candour {
       System.out.println(BuildInfo.ofThisBuild().describe());
       return;
     }
-    if (words.equals(List.of("--help")) || words.equals(List.of("help"))) {
+    if (UnknownCommand.asksForHelp(words)) {
       System.out.print(UnknownCommand.USAGE);
       return;
     }

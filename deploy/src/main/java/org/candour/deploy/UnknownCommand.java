@@ -9,23 +9,33 @@ final class UnknownCommand {
 
   private static final Set<String> POLICY_SUBCOMMANDS =
       Set.of("check", "examples", "compare", "try", "propose");
+  private static final Set<String> WITH_OWN_USAGE = Set.of("policy", "add-organisation");
   static final String USAGE =
       """
       Usage: java -jar candour.jar [COMMAND]. With no command, starts the service.
-        policy             validate, test and propose policy files
-        export, import     move one partnership between installations
-        backup, restore    back up or restore the whole installation
-        verify             verify the audit trail
-        migrate            update the schema of an external database
-        add-organisation   let an organisation's staff sign in with their work accounts
-        recover            restore access for a business unit that is locked out
-        --version          print the release and its commit
+        policy ...                    validate, test and propose policy files
+        export PARTNERSHIP FILE       export one partnership, to move it to another installation
+        import FILE                   import an exported partnership
+        backup FOLDER [KEYS-FOLDER]   back up the whole installation
+        restore FOLDER [KEYS-FOLDER]  restore a backup
+        verify [PARTNERSHIP | FILE]   verify the audit trail
+        migrate                       update the schema of an external database
+        add-organisation ...          let an organisation's staff sign in with their work accounts
+        recover PARTNERSHIP ...       restore access for a business unit that is locked out
+        --version                     print the release and its commit
+      For the arguments of policy and add-organisation, put --help after the command.
       """;
 
   private UnknownCommand() {}
 
   static boolean startsService(List<String> arguments) {
     return arguments.isEmpty() || arguments.equals(List.of("start"));
+  }
+
+  /** Also true after a command, which would otherwise take the flag for a file or a folder. */
+  static boolean asksForHelp(List<String> arguments) {
+    return arguments.equals(List.of("help"))
+        || (arguments.contains("--help") && !WITH_OWN_USAGE.contains(arguments.get(0)));
   }
 
   /** Returns the error message for arguments that name no command. */

@@ -49,6 +49,11 @@ class OperationsIT {
         .startsWith("Candour ")
         .contains("(commit ");
     assertThat(run(Map.of(), "--help").exitCode()).isZero();
+    for (String command : List.of("backup", "restore", "verify", "import", "migrate")) {
+      Result help = run(Map.of(), command, "--help");
+      assertThat(help.exitCode()).as(command).isZero();
+      assertThat(help.output()).startsWith("Usage: ").contains(command);
+    }
     assertThat(run(Map.of(), "--verison").exitCode()).isEqualTo(2);
     assertThat(home).doesNotExist();
   }
