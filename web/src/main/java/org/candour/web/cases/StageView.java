@@ -66,11 +66,12 @@ public record StageView(String name, String state, String note) {
         .max(Comparator.naturalOrder());
   }
 
+  /** Counts the returns that are still awaited, or else the first that the stage asked for. */
   private static Optional<String> returns(ReviewStage stage) {
     return stage.steps().stream()
         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
         .filter(step -> step.state() != StepStatus.State.WAITS && !step.agencies().isEmpty())
-        .findFirst()
+        .min(Comparator.comparing(step -> step.state() != StepStatus.State.OPEN))
         .map(step -> step.byAgency().size() + " of " + step.agencies().size() + " received");
   }
 }

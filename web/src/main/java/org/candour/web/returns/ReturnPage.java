@@ -120,7 +120,7 @@ public record ReturnPage(
         CaseSubject.of(view.inCase().assessment().facts()).words(),
         view.readers(),
         view.agencyName(),
-        view.status().due().stream().map(due -> due(due, now)).distinct().toList(),
+        dueDates(view.status().due(), now),
         view.words().orElse(""),
         url(view),
         address,
@@ -192,6 +192,16 @@ public record ReturnPage(
         + "/files?to="
         + Urls.encode(locator.review() + "/" + locator.step() + "/" + locator.agency())
         + "#attach";
+  }
+
+  /** A deadline without a date is mentioned only if no other has one. */
+  private static List<String> dueDates(List<StepDeadline> deadlines, Instant now) {
+    boolean anyDated = deadlines.stream().anyMatch(due -> due.day().isPresent());
+    return deadlines.stream()
+        .filter(due -> !anyDated || due.day().isPresent())
+        .map(due -> due(due, now))
+        .distinct()
+        .toList();
   }
 
   private static String due(StepDeadline due, Instant now) {

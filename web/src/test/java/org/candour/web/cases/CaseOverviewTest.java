@@ -17,7 +17,11 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewStage;
 import org.candour.web.CasePageFixture;
+import org.candour.web.StepStatusFixtures;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.CaseOverviewBuilder;
 import org.candour.web.cases.overview.CasePage;
@@ -96,6 +100,28 @@ class CaseOverviewTest {
       assertThat(html(fixture.view(), page))
           .contains("01632 960 412", ">Chase<", ">Add a contact<");
     }
+  }
+
+  @Test
+  void a_stage_counts_the_returns_that_are_still_awaited() {
+    CaseView view = withOverdueReturns().get(0).view();
+    ReviewStatus review = view.assessment().reviews().get(0);
+    StepStatus awaited =
+        review.steps().stream()
+            .filter(step -> step.state() == StepStatus.State.OPEN && !step.agencies().isEmpty())
+            .findFirst()
+            .orElseThrow();
+    List<ReviewStage> stages =
+        List.of(
+            new ReviewStage("Referral", ReviewStage.State.IN_PROGRESS, List.of()),
+            new ReviewStage(
+                "Review",
+                ReviewStage.State.CURRENT,
+                List.of(StepStatusFixtures.returnedByAll(awaited), awaited)));
+    ReviewProgress progress =
+        new ReviewProgress(stages, Optional.empty(), Optional.empty(), List.of(), Optional.empty());
+
+    assertThat(StageView.of(review, progress, view).get(1).note()).isEqualTo("0 of 3 received");
   }
 
   @Test

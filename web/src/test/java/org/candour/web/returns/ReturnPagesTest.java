@@ -26,8 +26,11 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
+import org.candour.web.StepStatusFixtures;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.form.FieldError;
@@ -49,7 +52,10 @@ class ReturnPagesTest {
   }
 
   private static ReturnView of(CaseView view, Saved... saved) {
-    StepStatus step = step(view).orElseThrow();
+    return of(view, step(view).orElseThrow(), saved);
+  }
+
+  private static ReturnView of(CaseView view, StepStatus step, Saved... saved) {
     return ReturnViewFixture.of(
         view,
         new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
@@ -102,6 +108,37 @@ class ReturnPagesTest {
     String form = html.substring(html.indexOf("name=\"shown\""));
     String pressedByEnter = form.substring(form.indexOf("<button"));
     assertTrue(pressedByEnter.startsWith("<button type=\"submit\" name=\"do\" value=\"save\""));
+  }
+
+  @Test
+  void say_that_no_due_date_is_set_only_if_no_deadline_has_one() {
+    CaseView view =
+        asking()
+            .map(fixture -> fixture.advance().view())
+            .filter(
+                each ->
+                    step(each).orElseThrow().due().stream().anyMatch(due -> due.day().isPresent()))
+            .findFirst()
+            .orElseThrow();
+    StepStatus step = step(view).orElseThrow();
+    StepDeadline dated =
+        step.due().stream().filter(due -> due.day().isPresent()).findFirst().orElseThrow();
+    StepDeadline undated = StepStatusFixtures.undated(dated);
+
+    assertThat(dueLines(view, StepStatusFixtures.withDue(step, List.of(undated, dated))))
+        .singleElement()
+        .asString()
+        .contains(LondonTime.format(dated.day().orElseThrow()));
+    assertThat(dueLines(view, StepStatusFixtures.withDue(step, List.of(undated))))
+        .singleElement()
+        .asString()
+        .startsWith("No due date has been set.");
+  }
+
+  private static List<String> dueLines(CaseView view, StepStatus step) {
+    return ReturnPage.of(
+            of(view, step), List.of(), FormData.empty(), List.of(), CasePageFixture.NOW)
+        .due();
   }
 
   @Test
