@@ -16,7 +16,7 @@ info:
     * In requests, a short text is one line of at most 200 characters, and a narrative has at most 20,000.
     * Absent values are omitted; responses never contain null.
     * Operations that depend on the state that the caller saw require its ETag as `If-Match` (optimistic locking).
-    * An `Idempotency-Key` makes a request safe to retry.
+    * An `Idempotency-Key` makes a request safe to retry, in the operations that list that header.
     * Unknown query parameters are ignored and listed in the response header `Candour-Unknown-Parameters`, with
       a suggested spelling: `pge (page?), colour`. Unknown fields in a request body are rejected.
     * With `Accept-Encoding: gzip`, a case, its journal and the case list are compressed. The ETag is the same.
