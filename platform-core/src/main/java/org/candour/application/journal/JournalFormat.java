@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.PropertyNamingStrategy;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
@@ -58,6 +59,9 @@ public final class JournalFormat {
 
   public static final ObjectMapper JSON = mapper();
 
+  private static final ObjectReader ENTRY_READER = JSON.readerFor(EntryContent.class);
+  private static final ObjectReader VALUE_READER = JSON.readerFor(Value.class);
+
   private JournalFormat() {}
 
   public static byte[] write(EntryContent content) {
@@ -69,7 +73,7 @@ public final class JournalFormat {
       throw new IllegalArgumentException(
           "journal format " + format + " is not known to this release");
     }
-    return parse(stored, EntryContent.class);
+    return parse(stored, ENTRY_READER, EntryContent.class);
   }
 
   public static byte[] writeValue(Value value) {
@@ -81,7 +85,7 @@ public final class JournalFormat {
   }
 
   public static Value readValue(byte[] stored) {
-    return parse(stored, Value.class);
+    return parse(stored, VALUE_READER, Value.class);
   }
 
   /**
@@ -99,9 +103,9 @@ public final class JournalFormat {
     }
   }
 
-  private static <T> T parse(byte[] stored, Class<T> type) {
+  private static <T> T parse(byte[] stored, ObjectReader reader, Class<T> type) {
     try {
-      return JSON.readValue(stored, type);
+      return type.cast(reader.readValue(stored));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

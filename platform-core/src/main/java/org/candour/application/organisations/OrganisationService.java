@@ -36,7 +36,8 @@ public record OrganisationService(CommandRunner runner, QueryRunner queries) {
     Caller caller = request.caller();
     return caller.inBusinessUnit() || caller.scrutineer()
         ? Optional.of(
-            new DirectoryView(caller, request.data().directory().all(), Contact.byAgency(request)))
+            new DirectoryView(
+                caller, request.data().directory().all(), new AgencyContacts(request).all()))
         : Optional.empty();
   }
 

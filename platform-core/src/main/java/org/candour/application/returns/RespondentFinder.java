@@ -3,9 +3,9 @@ package org.candour.application.returns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.candour.application.organisations.AgencyContacts;
 import org.candour.application.organisations.Contact;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
@@ -25,7 +25,7 @@ final class RespondentFinder {
   private final PartnershipData.Loaded loaded;
   private final Authority authority;
   private final Function<PersonId, AccessDecision> access;
-  private final Map<String, List<Contact>> contacts;
+  private final AgencyContacts contacts;
 
   RespondentFinder(RequestContext request, CaseRow row) {
     this.request = request;
@@ -33,13 +33,13 @@ final class RespondentFinder {
     this.authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
     this.access = Engine.accessChecker(loaded.caseFile(), loaded.assessment());
-    this.contacts = Contact.byAgency(request);
+    this.contacts = new AgencyContacts(request);
   }
 
   /** The business unit and the scrutineer are left out, since they cannot write a return. */
   Respondents of(String agency) {
     Optional<PersonId> lead = Engine.access(loaded.caseFile()).representativesOf(agency).contact();
-    List<Contact> all = contacts.getOrDefault(agency, List.of());
+    List<Contact> all = contacts.of(agency);
     return new Respondents(
         all.stream()
             .filter(contact -> !contact.invited())
@@ -47,13 +47,16 @@ final class RespondentFinder {
             .filter(contact -> access.apply(contact.person()).open())
             .sorted(Comparator.comparing(contact -> !lead.equals(Optional.of(contact.person()))))
             .toList(),
-        invitees(agency).stream().filter(invitee -> gainsAccess(agency, invitee.person())).toList(),
+        all.stream()
+            .filter(Contact::invited)
+            .filter(invitee -> gainsAccess(agency, invitee.person()))
+            .toList(),
         request.data().directory().find(agency));
   }
 
   /** Returns everyone invited to a role at the agency, whether or not it leads to this case. */
   List<Contact> invitees(String agency) {
-    return contacts.getOrDefault(agency, List.of()).stream().filter(Contact::invited).toList();
+    return contacts.of(agency).stream().filter(Contact::invited).toList();
   }
 
   /** Returns whether an invitee would have access to the case as soon as they accepted. */

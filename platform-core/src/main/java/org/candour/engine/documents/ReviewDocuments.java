@@ -169,6 +169,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
 
   /** Returns the version that was sent back, until the document is submitted or decided again. */
   public Optional<DocumentVersion> sentBack(ReviewDocument document) {
+    List<Step> signOffs = document.signOffs();
     Optional<DocumentVersion> returned = Optional.empty();
     for (KnownEntry known : entries) {
       if (!known.isActive()
@@ -180,8 +181,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
       if (outcome.isEmpty() && !(known.what() instanceof ProgressEvent.StepDone)) {
         continue;
       }
-      Optional<Step> signOff =
-          review.type().step(event.step()).filter(document.signOffs()::contains);
+      Optional<Step> signOff = review.type().step(event.step()).filter(signOffs::contains);
       if (signOff.isPresent()) {
         returned =
             approves(signOff.get(), outcome.orElse(""))

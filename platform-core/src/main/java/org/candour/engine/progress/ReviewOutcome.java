@@ -26,7 +26,7 @@ public record ReviewOutcome(
    * Returns the latest main decision made. If a screening decision has ruled all of them out, that
    * is the outcome.
    */
-  static Optional<ReviewOutcome> of(ReviewStatus review) {
+  public static Optional<ReviewOutcome> of(ReviewStatus review) {
     List<StepStatus> main =
         PathwayOutline.of(review.type()).mainDecisions().stream()
             .flatMap(d -> review.step(d.id()).stream())

@@ -45,6 +45,11 @@ public record ReviewProgress(
         phase(review, stages));
   }
 
+  /** Returns the {@link #phase} alone, which costs less than the whole summary. */
+  public static Optional<String> phaseOf(ReviewStatus review) {
+    return phase(review, new StageCalculator(review, ReviewOutcome.of(review)).stages());
+  }
+
   /** The last phase reached, ignoring steps that opened early in a stage that is still to come. */
   private static Optional<String> phase(ReviewStatus review, List<ReviewStage> stages) {
     if (review.steps().stream().allMatch(StepStatus::isDone)) {

@@ -138,7 +138,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
         && review.steps().stream()
             .filter(
                 other ->
-                    other.equals(step)
+                    other.step().id().equals(step.step().id())
                         || review.type().precedes(other.step().id(), step.step().id()))
             .filter(
                 other ->

@@ -54,8 +54,7 @@ public record CaseIdentity(String name, List<Detail> details, boolean matter) {
 
   /** A review that the reader sees in full goes by its phase. */
   private static String phaseOrType(ReviewStatus review, CaseView view) {
-    return ReviewProgress.of(review, view.assessment().about())
-        .phase()
+    return ReviewProgress.phaseOf(review)
         .filter(phase -> view.reads(review.review()))
         .orElse(review.type().name());
   }

@@ -1,9 +1,9 @@
 package org.candour.web.cases;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.StatutoryClock;
@@ -135,6 +135,6 @@ public record ClockView(
   }
 
   private static String percent(double share) {
-    return String.format(Locale.ROOT, "%.2f%%", share * 100);
+    return BigDecimal.valueOf(Math.round(share * 10_000), 2) + "%";
   }
 }

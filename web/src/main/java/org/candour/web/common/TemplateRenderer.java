@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Properties;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
-import org.apache.velocity.util.introspection.SecureUberspector;
 import org.candour.http.DemoSignIns;
 import org.candour.web.sandbox.note.SandboxBanner;
 
@@ -92,7 +91,7 @@ public class TemplateRenderer {
             ROOT + "publication/parts.vm",
             ROOT + "casemigration/trial.vm"));
     set.setProperty("parser.space_gobbling", "structured");
-    set.setProperty("introspector.uberspect.class", SecureUberspector.class.getName());
+    set.setProperty("introspector.uberspect.class", CachingUberspector.class.getName());
     set.setProperty("event_handler.reference_insertion.class", HtmlEscapingHandler.class.getName());
     return set;
   }

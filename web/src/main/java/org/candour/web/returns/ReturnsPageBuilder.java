@@ -22,7 +22,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.cases.CaseDates;
 import org.candour.web.cases.CaseHeader;
@@ -104,8 +104,7 @@ public record ReturnsPageBuilder(
   /** A step after the decision is named, so that it is not mistaken for the earlier returns. */
   private String heading(ReviewStatus review, Step step, long received, int asked) {
     boolean followsDecision =
-        ReviewProgress.of(review, view.assessment().about())
-            .outcome()
+        ReviewOutcome.of(review)
             .filter(outcome -> review.type().precedes(outcome.decision().step().id(), step.id()))
             .isPresent();
     if (asked == 0) {
