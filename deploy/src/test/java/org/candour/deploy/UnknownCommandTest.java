@@ -15,7 +15,7 @@ class UnknownCommandTest {
   void misspelt() {
     String message = UnknownCommand.messageFor(List.of("exprot", "kent", "kent.zip"));
     assertTrue(message.startsWith("Nothing was done. Unknown command “exprot”."), message);
-    assertTrue(message.contains("export, import"), message);
+    assertTrue(message.contains("export PARTNERSHIP FILE"), message);
   }
 
   @Test
