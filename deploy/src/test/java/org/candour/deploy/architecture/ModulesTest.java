@@ -4,8 +4,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.store.Store;
@@ -46,10 +44,7 @@ class ModulesTest {
     "org.candour.deploy.health.."
   };
 
-  private static final JavaClasses ALL =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("org.candour");
+  private static final JavaClasses ALL = ProductClasses.ALL;
 
   @Test
   void every_module_is_on_the_class_path() {

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,10 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @DisplayName("Packages are acyclic and class names are unambiguous")
 class PackagesTest {
-  private static final JavaClasses ALL =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("org.candour");
+  private static final JavaClasses ALL = ProductClasses.ALL;
 
   @Test
   void there_are_no_package_cycles() {
