@@ -40,7 +40,9 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
     }
     return Optional.of(
         unit.filter(Lateness::countsWorkingDays).isPresent()
-            ? words(workingDaysBetween(last, when.day(), calendar), "working day")
+            ? words(
+                workingDaysBetween(last, when.day(), calendarFor(unit.get(), calendar)),
+                "working day")
             : words(ChronoUnit.DAYS.between(last, when.day()), "day"));
   }
 
@@ -63,6 +65,11 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
                 == 1
         ? Optional.of(earliest.of().get(0).limit())
         : Optional.empty();
+  }
+
+  /** A limit that office closures do not move also counts them as days elapsed and days late. */
+  private static WorkingCalendar calendarFor(Limit limit, WorkingCalendar calendar) {
+    return limit.equals(limit.skippingClosures()) ? calendar : calendar.withOfficeOpen();
   }
 
   private static boolean countsWorkingDays(Limit limit) {
@@ -88,12 +95,13 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
             ? including.of()
             : deadlineCalculation.limit();
     boolean working = countsWorkingDays(limit);
-    long left = between(today, due, working, deadlineCalculation.calendar());
+    WorkingCalendar calendar = calendarFor(limit, deadlineCalculation.calendar());
+    long left = between(today, due, working, calendar);
     long all =
-        limit instanceof WorkingDays days && due.equals(deadlineCalculation.day())
+        limit.skippingClosures() instanceof WorkingDays days
+                && due.equals(deadlineCalculation.day())
             ? days.count()
-            : between(
-                deadlineCalculation.anchor().day(), due, working, deadlineCalculation.calendar());
+            : between(deadlineCalculation.anchor().day(), due, working, calendar);
     return limit.endsAtExactTime()
             || limit instanceof BackwardLimit
             || left > all

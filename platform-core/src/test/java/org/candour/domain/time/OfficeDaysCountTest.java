@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.Optional;
+import org.candour.engine.assessment.Lateness;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -64,5 +66,19 @@ class OfficeDaysCountTest {
   @Test
   void is_in_working_days() {
     assertThrows(IllegalArgumentException.class, () -> new OfficeDaysCount(new Weeks(2)));
+  }
+
+  @Test
+  void counts_a_closed_day_as_a_day_late() {
+    assertEquals("1 working day", latenessOnTrainingDay(BY_LAW));
+    assertEquals("1 working day", latenessOnTrainingDay(new BackwardLimit(BY_LAW)));
+    assertEquals("less than 1 working day", latenessOnTrainingDay(FIVE));
+  }
+
+  private static String latenessOnTrainingDay(Limit limit) {
+    LocalDate friday = LocalDate.of(2026, 12, 18);
+    return new Lateness(Optional.of(limit), LondonTime.endOf(friday), OWN)
+        .at(new OnDate(TRAINING))
+        .orElseThrow();
   }
 }

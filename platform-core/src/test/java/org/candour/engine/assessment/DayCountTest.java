@@ -10,6 +10,7 @@ import org.candour.domain.time.Days;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.Hours;
 import org.candour.domain.time.Limit;
+import org.candour.domain.time.OfficeDaysCount;
 import org.candour.domain.time.OnDate;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.domain.time.WorkingDays;
@@ -42,5 +43,19 @@ class DayCountTest {
   void is_absent_after_the_deadline_or_for_a_limit_in_hours() {
     assertEquals(Optional.empty(), on(MONDAY.plusDays(8), new Days(7)));
     assertEquals(Optional.empty(), on(MONDAY, new Hours(24)));
+  }
+
+  @Test
+  void counts_a_closed_day_only_if_the_limit_does() {
+    WorkingCalendar closed =
+        CALENDAR.withClosures("ours", 2, Map.of(MONDAY.plusDays(1), "Training"));
+    Limit local = new WorkingDays(5, CountingConvention.RECEIPT_IS_DAY_1);
+    DeadlineCalculation moved = local.from(new OnDate(MONDAY), closed);
+    DeadlineCalculation fixed = new OfficeDaysCount(local).from(new OnDate(MONDAY), closed);
+    LocalDate wednesday = MONDAY.plusDays(2);
+    assertEquals(
+        Optional.of("Day 2 of 5 working days"), Lateness.dayOf(moved, moved.day(), wednesday));
+    assertEquals(
+        Optional.of("Day 3 of 5 working days"), Lateness.dayOf(fixed, fixed.day(), wednesday));
   }
 }
