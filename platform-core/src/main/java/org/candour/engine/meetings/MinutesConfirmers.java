@@ -15,15 +15,17 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
 
   /** Returns everyone who chaired, in order. */
   public List<PersonId> chaired() {
+    return turnsInChair().distinct().toList();
+  }
+
+  private Stream<PersonId> turnsInChair() {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
         .filter(KnownEntry::isActive)
         .filter(
             k ->
                 k.what() instanceof ChairTaken chairTaken
                     && chairTaken.meeting().equals(meeting.meeting()))
-        .map(k -> ((ChairTaken) k.what()).person())
-        .distinct()
-        .toList();
+        .map(k -> ((ChairTaken) k.what()).person());
   }
 
   /**
@@ -34,7 +36,7 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
   public List<PersonId> at(Instant moment) {
     Appointments appointments = bodyFile.appointments().at(moment);
     List<PersonId> chair =
-        chaired().stream()
+        turnsInChair()
             .reduce((earlier, later) -> later)
             .filter(person -> hasRole(appointments, person, moment))
             .stream()

@@ -17,6 +17,7 @@ import org.candour.application.DecidedCase;
 import org.candour.application.PanelFixture;
 import org.candour.application.StubPolicyTextService;
 import org.candour.application.command.AccessCommand;
+import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.MinutesCommand;
@@ -234,6 +235,21 @@ class MinutesTest {
     assertEquals(
         "Tea was served.",
         later.seenBy("nurse", Optional.of(1)).orElseThrow().part(OTHER).orElseThrow().text());
+  }
+
+  @Test
+  void go_to_a_chair_who_handed_over_and_then_resumed(TestStore db) {
+    Fixture held = Fixture.on(db);
+    for (String chair : List.of("inspector", "director")) {
+      held.at()
+          .execute(
+              held.decided().meeting(),
+              CommandOptions.now(),
+              new AttendanceCommand.TakeChair(new PersonId(chair)));
+    }
+    assertThat(held.seenBy("manager").chairs())
+        .extracting(MinutesView.Person::id)
+        .containsExactly("director");
   }
 
   @Test
