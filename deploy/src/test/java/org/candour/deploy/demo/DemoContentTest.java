@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.FileKeys;
 import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.FileView;
+import org.candour.application.letters.LetterKind;
 import org.candour.application.minutes.MinutesView;
 import org.candour.application.packs.PackListView;
 import org.candour.application.packs.PackPdfGenerator;
@@ -34,6 +36,7 @@ import org.candour.application.request.ListRows;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.returns.ReturnLocator;
+import org.candour.application.subjectaccess.PersonQuery;
 import org.candour.application.summary.ReviewSummaryQuery;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.admin.PartnershipProvisioner;
@@ -342,5 +345,34 @@ class DemoContentTest {
         .contains("Date of birth", "Present safety")
         .anyMatch(label -> label.matches("Date( of death| of serious harm)?"))
         .anyMatch(label -> label.contains("proceedings"));
+  }
+
+  @Test
+  void a_letter_gives_the_outcome_of_the_referral_and_not_a_later_decision() {
+    assertThat(letterToReferrer(MANAGER, reference("Dennis Harcourt")))
+        .contains("was “Safeguarding Adult Review”");
+  }
+
+  @Test
+  void a_letter_does_not_address_the_agencies_task_to_the_referrer() {
+    TenantUser manager = new TenantUser(new PartnershipId("kent"), new PersonId("diane-whitlock"));
+    assertThat(letterToReferrer(manager, "KE-2026-0002"))
+        .contains("Agency summaries returned by")
+        .doesNotContain("Send your");
+  }
+
+  private static String letterToReferrer(TenantUser user, String reference) {
+    return casework
+        .letters()
+        .write(user, reference, REVIEW, LetterKind.REFERRER, "")
+        .orElseThrow()
+        .toString();
+  }
+
+  @Test
+  void a_subject_access_search_names_a_risk_by_its_type() {
+    PersonQuery query = new PersonQuery(List.of("few health visitors"), Optional.empty());
+    assertThat(casework.subjectAccess().search(MANAGER, query, 1).orElseThrow().results().rows())
+        .anySatisfy(found -> assertThat(found.title()).matches("(?i).*risk.* RISK-[-0-9]+"));
   }
 }

@@ -24,6 +24,7 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewOutcome;
 import org.candour.engine.reports.ReportStatus;
 
 /**
@@ -277,12 +278,17 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
             .filter(step -> deadline(step).isPresent())
             .sorted(Comparator.comparing(step -> deadline(step).orElseThrow()))
             .limit(MAX_NEXT_STEPS)
-            .map(step -> step.step().taskName() + dueDate(step))
+            .map(step -> nameForReferrer(step.step()) + dueDate(step))
             .toList();
     if (!next.isEmpty()) {
       body.add(new Passage.Answer("What happens next", "The partnership’s next steps are:"));
       body.add(new Passage.Points(next));
     }
+  }
+
+  /** An agency's task name is addressed to that agency, and would read as a request. */
+  private static String nameForReferrer(Step step) {
+    return step.owner() instanceof Owner.ByAgency ? step.name() : step.taskName();
   }
 
   private String referralDate() {
@@ -311,9 +317,14 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
 
   /**
    * Returns the last of the decisions that the review's report describes, once none is outstanding.
-   * Without a report, returns the latest decision of any kind.
+   * Without a report, returns the review's outcome or, if its type has no main decision, the latest
+   * decision.
    */
   private Optional<StepStatus> finalDecision() {
+    if (review().type().report().isEmpty()
+        && !ReviewOutcome.mainDecisions(review().type()).isEmpty()) {
+      return ReviewOutcome.of(review()).map(ReviewOutcome::decision);
+    }
     if (review()
         .type()
         .report()

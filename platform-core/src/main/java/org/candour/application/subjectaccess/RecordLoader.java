@@ -101,7 +101,9 @@ record RecordLoader(RequestContext request) {
     sections.addAll(ownNotes(view.id()));
     return new HeldRecord(
         new RecordId(RecordId.Kind.CASE, view.reference()),
-        "Case " + view.reference(),
+        view.assessment().matter().map(matter -> matter.type().name()).orElse("Case")
+            + " "
+            + view.reference(),
         CaseSubject.of(view.assessment().facts()),
         sections,
         files,
