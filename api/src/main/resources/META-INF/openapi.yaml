@@ -439,8 +439,8 @@ paths:
       tags: [partnerships]
       summary: Start a dry run of a version on all live cases
       description: |
-        Business unit only; 404 for others. Runs in the background: poll the same URL until `state` is no longer
-        `running`. No case is changed.
+        For the business unit and those asked to approve the version; 404 for others. Runs in the background: poll the
+        same URL until `state` is no longer `running`. No case is changed.
       responses:
         "202":
           description: The background job has started.
@@ -456,7 +456,8 @@ paths:
       tags: [partnerships]
       summary: Get the dry run results for a version
       description: |
-        Business unit and scrutineers only; 404 for others, or if there has been no dry run. All cases are counted.
+        For the business unit, scrutineers and those asked to approve the version; 404 for others, or if there has been
+        no dry run. All cases are counted.
         Cases that the caller cannot access are counted in `others` and not listed.
       responses:
         "200":
@@ -4833,7 +4834,7 @@ paths:
     get:
       operationId: listReadings
       tags: [cases]
-      summary: Get a case's access log, newest first
+      summary: Get a case's access log, newest first to the minute
       description: |
         Business unit and scrutineers only. Repeated access to the same item by the same user within a minute is one
         row. Case lists are not logged.

@@ -237,7 +237,7 @@ class PagesIT extends BrowserTest {
     page.navigate(aCase + "/history");
     page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Access log")).click();
     unit.assertShows("Angela Dunn");
-    unit.assertShows("Its history");
+    unit.assertShows("Case history");
     assertAccessible(page);
     screenshot(page, "readings");
     Page narrow = narrowPage();

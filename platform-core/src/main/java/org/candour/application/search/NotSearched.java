@@ -28,6 +28,7 @@ public final class NotSearched {
           PRIVATE_NOTES,
           OTHER_MEETING_TEXT,
           OTHER_BUSINESS,
+          "Risks, audits, courses and other records that are not cases, and imported past reviews",
           "The partnership’s list of people",
           "The words “the”, “case”, “no”, “number” and “re”, except in a name");
 

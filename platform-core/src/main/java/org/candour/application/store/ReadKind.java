@@ -5,24 +5,24 @@ package org.candour.application.store;
  * that a case exists, by reference and type, and none of its content.
  */
 public enum ReadKind {
-  CASE("The case"),
-  TIMELINE("Its timeline"),
-  HISTORY("Its history"),
-  PAPER("A paper of it"),
-  FILE("A file attached to it"),
-  ENTRY("An entry to be made in it"),
-  JOURNAL("Its journal, by the interface for programs"),
-  MEETING("A meeting that has it on the agenda"),
-  EXPORT("Its record as a file"),
-  PROOF("The proof of a decision as a file"),
-  COMPARISON("Figures of the partnership"),
-  READINGS("Who has opened or read it"),
-  ACCESS("Who may open it"),
-  PEOPLE("The journal of the partnership's people"),
-  SAMPLE("A sample for an audit"),
+  CASE("Case overview"),
+  TIMELINE("Timeline"),
+  HISTORY("Case history"),
+  PAPER("Paper"),
+  FILE("Attached file"),
+  ENTRY("Form"),
+  JOURNAL("Case history (REST API)"),
+  MEETING("Meeting about the case"),
+  EXPORT("Case export"),
+  PROOF("Proof of a decision"),
+  COMPARISON("Partnership statistics"),
+  READINGS("Access log"),
+  ACCESS("Who has access"),
+  PEOPLE("People history"),
+  SAMPLE("Audit sample"),
   SEARCH("Found in a search"),
   SUBJECT_ACCESS("Subject access request"),
-  ACTIONS("Its actions");
+  ACTIONS("Actions");
 
   private final String words;
 

@@ -107,8 +107,8 @@ public record CaseProposalValidator(
     return Reason.integrity(
             "happened", "No version of the partnership’s policy was in force on that date.")
         .withRemedy(
-            "Check the date. If it is correct, the partnership must publish the policy"
-                + " that was in force then.");
+            "Check the date. The business unit can import a review from before the first version"
+                + " as a past review.");
   }
 
   /**

@@ -34,7 +34,7 @@ record MotionValidator(BusinessSitting sitting, ValidationResult result) {
       result.addViolation(
           Reason.input(
               "votes",
-              "Record a vote or an abstention for " + Sentence.and(verdict.notVoted()) + "."));
+              "Record a vote or an abstention for: " + Sentence.and(verdict.notVoted()) + "."));
     } else if (motion.carried() != (verdict.state() == VoteVerdict.State.CARRIED)) {
       result.addViolation(
           Reason.input("carried", "The votes give a different result. " + verdict.says()));

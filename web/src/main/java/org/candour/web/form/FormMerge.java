@@ -85,7 +85,7 @@ public record FormMerge(
         + field.words(value)
         + "” while you had this open."
         + yours
-        + " Change your answer if theirs is right, or save again to keep yours";
+        + " Change your answer if the saved one is right, or save again to keep yours";
   }
 
   /** Returns the ids of the fields that had an answer and were left blank. */

@@ -112,7 +112,7 @@ class FormMergeTest {
     assertEquals(
         List.of(
             "fact-born: Ann changed “What is born” to “4 March 2017” while you had this open. You"
-                + " entered “4 March 2018”. Change your answer if theirs is right, or save again to keep"
+                + " entered “4 March 2018”. Change your answer if the saved one is right, or save again to keep"
                 + " yours"),
         messages(older.conflicts(field -> "Ann")));
     MultivaluedMap<String, String> again = new MultivaluedHashMap<>();
