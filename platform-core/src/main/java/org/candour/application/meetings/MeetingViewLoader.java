@@ -1,10 +1,16 @@
 package org.candour.application.meetings;
 
+import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.Ids;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus;
 
 /**
  * Loads a meeting view within a larger request. The calling code is responsible for logging the
@@ -17,5 +23,23 @@ public record MeetingViewLoader(RequestContext request) {
     PartnershipData.Journal journal =
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
     return new MeetingViewBuilder(request).of(body, meeting, journal);
+  }
+
+  /**
+   * Returns a meeting's status at an earlier instant, with only the items in the given view and
+   * without their outcomes.
+   */
+  public Optional<MeetingStatus> statusAt(MeetingView view, Instant at) {
+    String body = view.status().body();
+    String meeting = view.status().meeting();
+    PartnershipData.Journal journal =
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
+    Set<String> visible =
+        view.status().items().stream()
+            .map(MeetingStatus.ItemStanding::item)
+            .collect(Collectors.toSet());
+    return Engine.assess(bodyFile, meeting, at)
+        .map(status -> status.only(visible).withholding(visible));
   }
 }

@@ -13,18 +13,22 @@ import org.candour.document.pdf.FrontSection.Line;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.MeetingDetails;
+import org.candour.engine.meetings.MeetingStatus;
 
 /**
  * The front sheet of a pack, as one user may read it. It is built on demand, because it needs each
  * case assessed as it was when the pack was created.
  */
 final class FrontSheet {
-  private final Optional<MeetingView> meeting;
+  /** A meeting's current time and place, and the earlier status that gives its chair. */
+  record Meeting(MeetingView current, MeetingStatus whenPacked) {}
+
+  private final Optional<Meeting> meeting;
   private final List<PackContent.Review> reviews;
   private final IdentityHashMap<PackContent.Review, Optional<CaseFrontSheet>> built =
       new IdentityHashMap<>();
 
-  FrontSheet(Optional<MeetingView> meeting, List<PackContent.Review> reviews) {
+  FrontSheet(Optional<Meeting> meeting, List<PackContent.Review> reviews) {
     this.meeting = meeting;
     this.reviews = List.copyOf(reviews);
   }
@@ -61,7 +65,8 @@ final class FrontSheet {
     return sections;
   }
 
-  private static FrontSection ofMeeting(MeetingView view) {
+  private static FrontSection ofMeeting(Meeting meeting) {
+    MeetingView view = meeting.current();
     MeetingDetails details = view.details();
     List<Line> lines = new ArrayList<>();
     lines.add(new Line("Group", view.status().bodyName()));
@@ -75,17 +80,17 @@ final class FrontSheet {
     if (!(details.place() + online).isEmpty()) {
       lines.add(new Line("Place", details.place() + online));
     }
-    chairs(view).forEach(chair -> lines.add(new Line("Chair", chair)));
+    chairs(meeting.whenPacked(), view).forEach(chair -> lines.add(new Line("Chair", chair)));
     return new FrontSection("Meeting", false, lines);
   }
 
   /** Names the recorded or expected chair, or else gives the policy's rule. */
-  private static List<String> chairs(MeetingView view) {
-    return nameOf(view.status().chair(), view)
+  private static List<String> chairs(MeetingStatus status, MeetingView view) {
+    return nameOf(status.chair(), view)
         .map(List::of)
         .orElseGet(
             () ->
-                view.status().items().stream()
+                status.items().stream()
                     .map(
                         item ->
                             nameOf(item.designatedChair(), view).orElse(capitalised(item.chair())))

@@ -167,6 +167,9 @@ record PackContent(
       }
     }
     reviews.forEach(review -> parts.addAll(review.parts()));
+    FrontSheet.Meeting meeting =
+        new FrontSheet.Meeting(
+            view, new MeetingViewLoader(request).statusAt(view, made).orElse(view.status()));
     return new PackContent(
         request.caller(),
         Optional.empty(),
@@ -175,7 +178,7 @@ record PackContent(
         view.status().bodyName() + ", " + view.status().startsAt().words(),
         List.of(),
         parts,
-        new FrontSheet(Optional.of(view), reviews));
+        new FrontSheet(Optional.of(meeting), reviews));
   }
 
   private static Optional<Review> item(

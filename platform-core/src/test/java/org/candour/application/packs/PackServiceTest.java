@@ -27,6 +27,7 @@ import org.candour.application.access.AccessService;
 import org.candour.application.command.AccessCommand;
 import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.AgendaCommand;
+import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
@@ -44,6 +45,7 @@ import org.candour.application.returns.ReturnLocator;
 import org.candour.application.store.LeaseRepository;
 import org.candour.document.pdf.Passage;
 import org.candour.document.pdf.PdfChecker;
+import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
@@ -545,5 +547,53 @@ class PackServiceTest {
         .doesNotHaveDuplicates();
     assertThat(ground.text("nurse", 1, 1, 1)).contains("Ann First").doesNotContain("Ben Second");
     assertThat(ground.text("nurse", 1, 2, 2)).contains("Ben Second");
+  }
+
+  @Test
+  void keeps_its_front_sheet_and_pdf_when_attendance_and_the_chair_are_recorded(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String meeting =
+        done(panel
+                .casework()
+                .meetings()
+                .call(
+                    panel.who("manager"),
+                    "panel",
+                    new AtInstant(PanelFixture.TEN),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .status()
+            .meeting();
+    for (boolean died : List.of(true, false)) {
+      String reference = DecidedCase.referred(panel);
+      panel.onCase(
+          "manager",
+          reference,
+          new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(died))));
+      panel.execute(
+          meeting,
+          CommandOptions.now(),
+          new AgendaCommand.ListItem(reference, "review-1", "what-next"));
+    }
+    Fixture before = new Fixture(panel, "", new PackTarget.OfMeeting("panel", meeting));
+    before.makes();
+    List<String> created = frontSheet(before.seenBy("manager", 1));
+
+    Fixture started = before.later(5);
+    started
+        .panel()
+        .execute(
+            meeting,
+            CommandOptions.now(),
+            DecidedCase.arrives("director", AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+    started
+        .panel()
+        .execute(
+            meeting,
+            CommandOptions.now(),
+            new AttendanceCommand.TakeChair(new PersonId("director")));
+
+    assertThat(started.service().open(panel.who("manager"), started.of(), 1)).isPresent();
+    assertThat(frontSheet(started.seenBy("manager", 1))).isEqualTo(created);
   }
 }
