@@ -33,27 +33,27 @@ public class ChronologyResource {
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public ChronologyResponse read() {
-    return ChronologyResponse.of(open(ReadKind.CASE));
+    return ChronologyResponse.of(open());
   }
 
   @GET
   @Path("word")
   @Heavy
   public Response word() {
-    return DownloadResponses.word(ChronologyDocuments.of(open(ReadKind.PAPER)).paper());
+    return DownloadResponses.word(ChronologyDocuments.of(open()).paper());
   }
 
   @GET
   @Path("excel")
   @Heavy
   public Response excel() {
-    return DownloadResponses.workbook(ChronologyDocuments.of(open(ReadKind.PAPER)).workbook());
+    return DownloadResponses.workbook(ChronologyDocuments.of(open()).workbook());
   }
 
-  private CaseView open(ReadKind kind) {
+  private CaseView open() {
     return casework
         .cases()
-        .view(callers.tenantUser(partnership), reference, kind)
+        .view(callers.tenantUser(partnership), reference, ReadKind.PAPER)
         .orElseThrow(ProblemException::notFound);
   }
 }

@@ -530,6 +530,9 @@ class ApiIT {
     JsonNode family = team.get(url + "/family", "Family").body();
     assertEquals("Mother’s partner", family.at("/relatives/1/relationship").asText());
     assertTrue(team.get(url + "/chronology", "MergedChronology").body().path("events").isEmpty());
+    assertTrue(
+        team.get(url + "/readings", "Readings").body().findValuesAsText("what").contains("paper"),
+        "reading the merged chronology counts as reading the returns");
   }
 
   @Test

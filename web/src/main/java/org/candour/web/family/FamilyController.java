@@ -21,6 +21,7 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.FamilyCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.store.ReadKind;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
@@ -60,6 +61,7 @@ public class FamilyController {
     return showFamily(
         "family/family.vm",
         "Family and chronology",
+        ReadKind.PAPER,
         new ChronologyFilter(show, agency, member, number),
         done,
         security);
@@ -69,17 +71,23 @@ public class FamilyController {
   @Path("list")
   public Response list(@Context SecurityContext security) {
     return showFamily(
-        "family/list.vm", "Family and household", ChronologyFilter.none(), null, security);
+        "family/list.vm",
+        "Family and household",
+        ReadKind.CASE,
+        ChronologyFilter.none(),
+        null,
+        security);
   }
 
   /** A user who does not read the case in full goes to its first page, which has their part. */
   private Response showFamily(
       String template,
       String title,
+      ReadKind kind,
       ChronologyFilter filter,
       @Nullable String done,
       SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+    CaseView view = callers.openCase(partnership, reference, kind, security);
     if (view.isLimited() || !view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
     }
