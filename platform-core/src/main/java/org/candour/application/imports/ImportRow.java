@@ -1,10 +1,13 @@
 package org.candour.application.imports;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.candour.document.table.Cell;
 import org.candour.document.table.Row;
 import org.candour.document.table.Sheet;
@@ -89,6 +92,21 @@ public final class ImportRow {
   /** Returns the text with each run of spaces and line breaks replaced by one space. */
   public String line(String column) {
     return oneLine(text(column));
+  }
+
+  /** Returns the line under the heading that best fits a column, among those not imported. */
+  public String unmatchedLine(ImportColumn column) {
+    return unmatchedPosition(column).map(position -> oneLine(text(row.cell(position)))).orElse("");
+  }
+
+  private Optional<Integer> unmatchedPosition(ImportColumn column) {
+    ToIntFunction<Integer> rank =
+        position -> column.rank(ImportColumn.normalise(layout.heading(position)));
+    return IntStream.range(0, layout.headings().size())
+        .boxed()
+        .filter(
+            position -> !layout.targets().containsKey(position) && rank.applyAsInt(position) >= 0)
+        .min(Comparator.comparingInt(rank));
   }
 
   static String oneLine(String text) {

@@ -17,6 +17,10 @@ final class ChronologyColumns {
   static final String END_TIME = "end_time";
   static final String SEQUENCE = "sequence_number";
 
+  /** Finds a source that is not imported, because it can still mark an author's note. */
+  static final ImportColumn UNMATCHED_SOURCE =
+      ImportColumn.optional(Chronology.SOURCE, "Source", "source of *");
+
   private static final Map<String, String> ALIASES =
       Map.of(
           Chronology.DAY,

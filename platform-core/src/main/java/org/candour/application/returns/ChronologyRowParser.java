@@ -75,7 +75,11 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
 
   @Override
   public Optional<Entry> parse(ImportRow row) {
-    if (AUTHORS_NOTE.matcher(row.line(Chronology.SOURCE)).matches()) {
+    String source =
+        row.has(Chronology.SOURCE)
+            ? row.line(Chronology.SOURCE)
+            : row.unmatchedLine(ChronologyColumns.UNMATCHED_SOURCE);
+    if (AUTHORS_NOTE.matcher(source).matches()) {
       return row.reject("Its source starts with # ^ ¬ or ~, which marks an author’s note.");
     }
     Map<String, Value> entry = new LinkedHashMap<>();

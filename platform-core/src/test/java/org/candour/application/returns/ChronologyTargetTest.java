@@ -291,4 +291,19 @@ class ChronologyTargetTest {
     assertThat(preview("1/1/26,Seen").sheets().get(0).headingRow()).isZero();
     assertThatThrownBy(() -> preview("\n\n")).hasMessageContaining("no table");
   }
+
+  @Test
+  void leaves_out_an_authors_note_when_the_policy_has_no_source_column() throws Exception {
+    ImportPreview<Entry> preview =
+        preview(
+            "Date,Event,Source\n1/1/20,Check this,#a\n2/1/20,Seen,GP\n".getBytes(UTF_8),
+            target(Map.of(Chronology.EVENT, "Event")),
+            ImportChoices.NONE);
+
+    assertThat(taken(preview)).containsExactly("2 January 2020|Seen");
+    assertThat(messages(preview.leftOut()).get(1)).contains("2 ", "author’s note");
+    assertThat(preview.sheets().get(0).columns())
+        .extracting(ColumnMatch::target)
+        .containsExactly("day", "event", "");
+  }
 }
