@@ -60,7 +60,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   public static final LocalDate DECEMBER_26 = LocalDate.of(2026, 12, 26);
 
   /** The first API version with partial dates (a year, or a month and year). */
-  static final LocalDate PARTLY_KNOWN = DECEMBER;
+  public static final LocalDate PARTLY_KNOWN = DECEMBER;
 
   /** All current fallbacks. */
   public static final ApiVersionFallbacks TODAY =

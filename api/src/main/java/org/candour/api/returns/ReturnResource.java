@@ -12,9 +12,11 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
 import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.filter.OutcomeResponses;
+import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
@@ -69,6 +71,10 @@ public class ReturnResource {
         ReturnCommandParser.read(json, before.at(), before.inCase().framework());
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
+    String version = headers.getHeaderString(ApiVersionFallbacks.HEADER);
+    if (version == null || LocalDate.parse(version).isBefore(ApiVersionFallbacks.PARTLY_KNOWN)) {
+      command = PartialDateRestorer.of(before).apply(command);
+    }
     return new OutcomeResponses<ReturnView>(ReturnResponse::of, view -> view.inCase().tag())
         .toResponse(
             withCurrentView(user, casework.returns().execute(user, reference, command, options)));
