@@ -53,13 +53,10 @@ final class RemotePolicyCommands {
     sent.put("inForceFrom", from.toString());
     sent.put("summary", given.option("summary").orElse(sound.get().changes()));
     sent.put("undoes", given.option("undo").isPresent());
+    String proposals = "/partnerships/" + sound.get().partnership() + "/proposals";
     try {
       JsonNode version =
-          service.call(
-              "POST",
-              "/partnerships/" + sound.get().partnership() + "/proposals",
-              "application/json",
-              JSON.writeValueAsBytes(sent));
+          service.call("POST", proposals, "application/json", JSON.writeValueAsBytes(sent));
       to.println(
           "Version "
               + version.path("version").asText()
@@ -70,9 +67,39 @@ final class RemotePolicyCommands {
       if (version.has("nobodyApproves")) {
         to.println(version.path("nobodyApproves").asText());
       }
+      warnOfMissingReasons(proposals + "/" + version.path("version").asText());
       return PolicyCommand.FINE;
     } catch (RefusedException e) {
       return refused(e, sound.get());
+    }
+  }
+
+  /**
+   * Warns of each national rule weakened without a reason. The command names no API version, so
+   * that existing scripts keep working, and the server therefore accepts such a proposal.
+   */
+  private void warnOfMissingReasons(String proposal) throws InterruptedException {
+    JsonNode review;
+    try {
+      review = service.call("GET", proposal + "/changes", "application/json", new byte[0]);
+    } catch (IOException | RefusedException e) {
+      to.println(
+          "Warning: the version was submitted, but could not be checked for weakened national"
+              + " rules. See its approval page.");
+      return;
+    }
+    for (JsonNode departure : review.path("departures")) {
+      if (!departure.hasNonNull("reason")) {
+        String rule = departure.path("rule").asText();
+        to.print("Warning: national rule " + rule + " is weakened without a reason.");
+        departure.path("changes").forEach(change -> to.print(" " + change.asText() + "."));
+        to.println();
+        to.println(
+            "  The approver will see that none was given. To give one, add “"
+                + rule
+                + ": your reason” under “departures” in your file, return this version on its"
+                + " approval page and propose it again.");
+      }
     }
   }
 
