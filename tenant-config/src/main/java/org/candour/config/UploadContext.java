@@ -17,6 +17,11 @@ public record UploadContext(Optional<PartnershipId> partnership, Optional<LocalD
     return new UploadContext(Optional.empty(), Optional.empty());
   }
 
+  /** Returns a context with a date, for any partnership. */
+  public static UploadContext on(LocalDate today) {
+    return new UploadContext(Optional.empty(), Optional.of(today));
+  }
+
   public static UploadContext to(PartnershipId partnership, LocalDate today) {
     return new UploadContext(Optional.of(partnership), Optional.of(today));
   }

@@ -2,6 +2,7 @@ package org.candour.api.policy;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.frameworks.FrameworkCheckResource.DefectResponse;
@@ -13,6 +14,7 @@ import org.candour.application.store.policy.DraftRow;
 import org.candour.application.store.policy.RevisionRow;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
+import org.candour.config.UploadContext;
 
 /**
  * A policy draft with its text.
@@ -75,9 +77,10 @@ public record DraftResponse(
     }
   }
 
-  static DraftResponse of(DraftView draft) {
+  static DraftResponse of(DraftView draft, LocalDate today) {
     FrameworkReadResult read =
-        new FrameworkReader().read(draft.policy().text().getBytes(StandardCharsets.UTF_8));
+        new FrameworkReader()
+            .read(draft.policy().text().getBytes(StandardCharsets.UTF_8), UploadContext.on(today));
     return new DraftResponse(
         DraftLine.of(draft.draft(), ""),
         draft.newer(),

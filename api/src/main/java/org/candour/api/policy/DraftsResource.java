@@ -38,6 +38,7 @@ import org.candour.application.policy.SetAsideDraftView;
 import org.candour.application.store.policy.PolicyText;
 import org.candour.config.cleanup.SavedTextCleaner;
 import org.candour.config.error.ErrorCollector;
+import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -49,9 +50,6 @@ import org.candour.http.RateLimited;
 public class DraftsResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;
-  private static final OutcomeResponses<DraftView> RESPONSES =
-      new OutcomeResponses<>(
-          DraftResponse::of, draft -> Integer.toString(draft.draft().revision()));
 
   /** Parsers for the draft commands other than editing, by {@code do} value. */
   private static final Map<String, BiFunction<JsonRequest, String, PolicyDraftCommand>> ACTS =
@@ -114,12 +112,13 @@ public class DraftsResource {
             .<PolicyDraftCommand>map(PolicyDraftCommand.BeginWithTemplate::new)
             .or(() -> bundled.map(PolicyDraftCommand.BeginWithBundledVersion::new))
             .orElseGet(() -> new PolicyDraftCommand.BeginDraft(version, Optional.empty()));
-    return RESPONSES.created(
-        casework
-            .drafts()
-            .execute(user, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
-        here,
-        draft -> draft.draft().id());
+    return responses()
+        .created(
+            casework
+                .drafts()
+                .execute(user, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
+            here,
+            draft -> draft.draft().id());
   }
 
   /** Returns a draft with its text, validation errors and revisions. */
@@ -127,7 +126,7 @@ public class DraftsResource {
   @Path("{draft}")
   @RateLimited(RateLimit.POLICY)
   public Response get(@PathParam("draft") String draft) {
-    return RESPONSES.ok(requireDraft(draft)).build();
+    return responses().ok(requireDraft(draft)).build();
   }
 
   /** Returns a draft's changes and open questions. Its examples are run first. */
@@ -161,10 +160,11 @@ public class DraftsResource {
                 })
             .apply(json, draft);
     json.validate();
-    return RESPONSES.toResponse(
-        casework
-            .drafts()
-            .execute(user, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
+    return responses()
+        .toResponse(
+            casework
+                .drafts()
+                .execute(user, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 
   /** Replaces the policy text, based on the revision in {@code If-Match}. */
@@ -222,14 +222,15 @@ public class DraftsResource {
     PolicyText old =
         casework.drafts().text(user, draft, seen).orElseThrow(DraftsResource::invalidIfMatch);
     PolicyText policyText = change.apply(old);
-    return RESPONSES.toResponse(
-        casework
-            .drafts()
-            .execute(
-                user,
-                new PolicyDraftCommand.ReviseDraft(
-                    draft, seen, policyText.text(), policyText.examples()),
-                new CommandOptionsParser(headers).idempotencyKeyOnly()));
+    return responses()
+        .toResponse(
+            casework
+                .drafts()
+                .execute(
+                    user,
+                    new PolicyDraftCommand.ReviseDraft(
+                        draft, seen, policyText.text(), policyText.examples()),
+                    new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 
   /** Decodes uploaded YAML in any supported encoding, rejecting content that is not text. */
@@ -258,6 +259,12 @@ public class DraftsResource {
   private static InvalidRequestException invalidIfMatch() {
     return InvalidRequestException.of(
         "If-Match", "“If-Match” must be the ETag of the draft that your text is based on.");
+  }
+
+  private OutcomeResponses<DraftView> responses() {
+    return new OutcomeResponses<>(
+        draft -> DraftResponse.of(draft, LondonTime.dayOf(casework.now())),
+        draft -> Integer.toString(draft.draft().revision()));
   }
 
   private DraftView requireDraft(String draft) {

@@ -3,6 +3,7 @@ package org.candour.config.cli;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.store.policy.ChangedSentence;
@@ -18,6 +19,7 @@ import org.candour.config.example.ExampleSuite;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.published.DraftPolicies;
 import org.candour.domain.framework.Framework;
+import org.candour.domain.time.LondonTime;
 
 /**
  * The subcommands that need no server. Errors are printed in compiler style, as {@code
@@ -130,7 +132,9 @@ record LocalPolicyCommands(PrintStream to) {
 
   /** Loads the policy and its examples, printing errors and warnings. Empty if there are errors. */
   private Optional<ValidPolicy> loadWithExamples(Path file, Optional<Path> examples) {
-    FrameworkReadResult read = new FrameworkReader().read(CliArguments.bytes(file));
+    FrameworkReadResult read =
+        new FrameworkReader()
+            .read(CliArguments.bytes(file), UploadContext.on(LocalDate.now(LondonTime.LONDON)));
     print(file, read);
     if (read.framework().isEmpty()) {
       return Optional.empty();

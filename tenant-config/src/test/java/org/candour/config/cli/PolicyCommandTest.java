@@ -112,4 +112,14 @@ class PolicyCommandTest {
     assertEquals(PolicyCommand.UNDONE, run("check", sound, "--loud"));
     assertTrue(said.startsWith("Unknown option “--loud”."), said);
   }
+
+  @Test
+  void gets_a_warning_once_its_review_date_has_passed() throws IOException {
+    String late = file("late.yaml", text + "\nto be reviewed by: 2021-05-01\n");
+    assertEquals(PolicyCommand.FINE, run("check", late), said);
+    assertTrue(said.contains("warning: ") && said.contains("1 May 2021"), said);
+    String early = file("early.yaml", text + "\nto be reviewed by: 2098-05-01\n");
+    assertEquals(PolicyCommand.FINE, run("check", early), said);
+    assertFalse(said.contains("1 May 2098"), said);
+  }
 }

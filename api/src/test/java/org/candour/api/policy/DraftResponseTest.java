@@ -1,0 +1,37 @@
+package org.candour.api.policy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.policy.DraftView;
+import org.candour.application.store.policy.DraftRow;
+import org.candour.application.store.policy.PolicyText;
+import org.candour.config.BundledFrameworks;
+import org.junit.jupiter.api.Test;
+
+class DraftResponseTest {
+  @Test
+  void warns_once_the_review_date_has_passed() {
+    LocalDate due = LocalDate.of(2026, 5, 1);
+    String text =
+        new String(BundledFrameworks.text(BundledFrameworks.example()), StandardCharsets.UTF_8);
+    DraftView draft =
+        new DraftView(
+            new DraftRow("d", "Changes", 1, DraftRow.State.OPEN, 1),
+            new PolicyText(text + "\nto be reviewed by: " + due + "\n", ""),
+            List.of(),
+            Map.of(),
+            1,
+            Optional.empty(),
+            List.of(),
+            List.of());
+
+    assertEquals(
+        DraftResponse.of(draft, due).warnings().size() + 1,
+        DraftResponse.of(draft, due.plusDays(1)).warnings().size());
+  }
+}
