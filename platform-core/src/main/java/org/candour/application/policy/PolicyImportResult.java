@@ -72,14 +72,21 @@ public record PolicyImportResult(
     return changes.isEmpty() ? this : new PolicyImportResult(policy, true, true, changes, clashes);
   }
 
-  /** Returns why confirmation is needed: one reason for each reverted change. */
+  /** Returns why confirmation is needed: the first reverted changes, and a count of the rest. */
   List<Reason> reasons() {
     List<String> says =
-        undoes.isEmpty()
-            ? List.of("Your text and a later version both change the same section.")
-            : undoes.stream().map(PolicyImportResult::describe).toList();
+        new ArrayList<>(
+            undoes.stream().limit(MAX_REASONS).map(PolicyImportResult::describe).toList());
+    int unlisted = undoes.size() - says.size();
+    if (undoes.isEmpty()) {
+      says.add("Your text and a later version both change the same section.");
+    } else if (unlisted > 0) {
+      says.add(
+          "Your text would also undo "
+              + unlisted
+              + (unlisted == 1 ? " more change." : " more changes."));
+    }
     return says.stream()
-        .limit(MAX_REASONS)
         .map(
             message ->
                 Reason.integrity("undoes", message)

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,8 +19,11 @@ import org.candour.application.command.PolicyDraftCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.policy.ChangedSentence;
 import org.candour.application.store.policy.DraftRow.State;
+import org.candour.application.store.policy.PolicyText;
 import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.NominatedGroupFixture;
 import org.candour.persistence.OnDatabase;
@@ -177,5 +181,20 @@ class DraftServiceTest {
             .drafts()
             .draft(new TenantUser(db.there(), new PersonId("ann")), begun.draft().id())
             .isEmpty());
+  }
+
+  @Test
+  void says_how_many_reverted_sentences_are_not_listed() {
+    assertEquals(20, reasonsForReverting(20).size());
+    assertEquals(
+        "Your text would also undo 1 more change.", reasonsForReverting(21).get(20).says());
+    assertEquals(
+        "Your text would also undo 5 more changes.", reasonsForReverting(25).get(20).says());
+  }
+
+  private static List<Reason> reasonsForReverting(int count) {
+    List<ChangedSentence> changes =
+        Collections.nCopies(count, new ChangedSentence("Panel", "Three", "Four"));
+    return new PolicyImportResult(new PolicyText("", ""), true, true, changes, List.of()).reasons();
   }
 }
