@@ -122,7 +122,12 @@ class DraftPagesTest {
         Optional.of(policy()),
         2,
         2,
-        Optional.of(new ProposedVersion(sent, entry, Optional.empty(), Optional.empty())),
+        Optional.of(
+            new ProposedVersion(
+                sent,
+                entry,
+                status == Status.SCHEDULED ? Optional.of(entry) : Optional.empty(),
+                Optional.empty())),
         List.of(),
         Map.of("ann", "Ann Carter"),
         approves,
@@ -345,12 +350,25 @@ class DraftPagesTest {
             "This version changes a national rule",
             "5 → 50 working days",
             "No reason was given",
+            "Return this version if you need one",
             "Returns: 10 → 7 working days",
             "1 live case becomes overdue",
             "Your document says 10.",
             "Sent by",
             "<details",
             "Checksum (SHA-256)");
+
+    ProposalPage approved =
+        ProposalPage.of(
+            caller(),
+            version(Status.SCHEDULED, false),
+            false,
+            new ProposalPage.Impact(CHANGES, List.of(), Optional.empty(), List.of(), summary),
+            FormData.empty(),
+            List.of());
+    assertThat(page("proposal.vm", approved))
+        .contains("No reason was given")
+        .doesNotContain("Return this version");
   }
 
   @Test
