@@ -190,9 +190,10 @@ final class ChangeFinder {
       Object was = old.get(id);
       Object is = now.get(id);
       if (was == null) {
+        // A source document only serves citations, so it ranks below the change that cites it.
         add(
             path,
-            Risk.ADDITION,
+            at.equals("documents") ? Risk.WORDING : Risk.ADDITION,
             in(at) + "new " + kind + " “" + name(is, id) + "”" + describeNew(path),
             true);
       } else if (is == null) {

@@ -271,4 +271,30 @@ class DraftReviewTest {
         .asString()
         .contains("“Safeguarding adults review decision” are now", "Joint review");
   }
+
+  @Test
+  void aNewStepIsListedBeforeItsNewSourceDocument() {
+    String draft =
+        put(
+            put(TEMPLATE.text(), "documents.Local", "Local procedures"),
+            STEPS + "brief",
+            Map.of(
+                "duty",
+                "Brief staff",
+                "who",
+                "every agency",
+                "rule",
+                "L-01",
+                "says",
+                "Staff are briefed.",
+                "cites",
+                "Local, 1",
+                "level",
+                "warn"));
+
+    assertThat(Drafts.lines(Drafts.compare(TEMPLATE.text(), draft)))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("new step “Brief staff”"),
+            line -> assertThat(line).startsWith("New source document"));
+  }
 }

@@ -3,6 +3,7 @@ package org.candour.web.policy.builder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.candour.application.store.policy.ChangedSentence;
 import org.candour.application.store.policy.RevisionRow;
@@ -52,13 +53,25 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
     }
   }
 
+  /** Builds the header of a page that does not describe each revision. */
+  static EditorHeader of(
+      OpenDraft draft, String title, List<Link> tabs, String pageUrl, String saved) {
+    return of(draft, title, tabs, pageUrl, saved, revision -> List.of("The change just saved"));
+  }
+
   /**
    * Builds the header.
    *
    * @param saved the number of the revision just saved, from the query; may be empty
+   * @param changesIn describes the changes in a revision
    */
   static EditorHeader of(
-      OpenDraft draft, String title, List<Link> tabs, String pageUrl, String saved) {
+      OpenDraft draft,
+      String title,
+      List<Link> tabs,
+      String pageUrl,
+      String saved,
+      IntFunction<List<String>> changesIn) {
     return new EditorHeader(
         "Draft based on version "
             + draft.draft().base()
@@ -69,7 +82,7 @@ public record EditorHeader(String caption, String title, List<Link> tabs, List<R
             .toList(),
         changes(draft)
             .filter(row -> Integer.toString(row.revision()).equals(saved))
-            .map(row -> Revision.of(draft, row, List.of(), pageUrl))
+            .map(row -> Revision.of(draft, row, changesIn.apply(row.revision()), pageUrl))
             .toList());
   }
 

@@ -83,7 +83,12 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
             });
     return new PathwayPage(
         EditorHeader.of(
-            draft, review.name(), EditorHeader.tabs(draft, Optional.of(review)), url, saved),
+            draft,
+            review.name(),
+            EditorHeader.tabs(draft, Optional.of(review)),
+            url,
+            saved,
+            changesIn),
         new DiagramFactory(framework, review, base, this::changed, this::pageOf, this::insertUrl)
             .diagram(),
         changes.stream()

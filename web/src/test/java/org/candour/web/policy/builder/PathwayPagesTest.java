@@ -91,7 +91,11 @@ class PathwayPagesTest {
         draft,
         "pathway.vm",
         new PathwayPageFactory(draft, framework, review)
-            .page("2", MONDAY, BankHolidays.of("england-and-wales"), revision -> List.of()));
+            .page(
+                "2",
+                MONDAY,
+                BankHolidays.of("england-and-wales"),
+                revision -> List.of("New step")));
   }
 
   private static void form(OpenDraft draft, String path) {
@@ -162,5 +166,6 @@ class PathwayPagesTest {
     assertThat(page.select("[role=alert] button"))
         .extracting(Element::ownText)
         .containsExactly("Undo");
+    assertThat(page.select("[role=alert] button").text()).isEqualTo("Undo: New step");
   }
 }
