@@ -29,11 +29,13 @@ import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.body.appointment.HoldsSeat;
+import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
@@ -299,6 +301,43 @@ public final class CasePageFixture {
         Engine.visibleTo(
             caseFile(), Engine.assess(caseFile(), NOW, NOW), new PersonId("seat-" + seat));
     return view(visible.journal(), visible.papers());
+  }
+
+  /** Appoints a person who only answers for an agency. */
+  public PersonId contactFor(String agency) {
+    PersonId person = new PersonId("contact-" + agency);
+    appoint(person, agency, new WorksFor(agency));
+    return person;
+  }
+
+  /** Makes the declarations that a person must make before seeing the case. */
+  public void declare(PersonId person) {
+    Proposal declared =
+        new Proposal(
+            List.of(
+                new AccessEvent.DeclarationsMade(
+                    person, framework.access().declarations().keySet())),
+            new AtInstant(NOW),
+            NOW,
+            new Actor(person, "Contact"),
+            EntryBasis.ACT,
+            Optional.empty());
+    journal.addAll(((Ruling.Admitted) Engine.validate(caseFile(), declared)).entries());
+  }
+
+  /** Returns the case as a person outside the business unit sees it. */
+  public CaseView seenBy(PersonId person) {
+    VisibleCase visible = Engine.visibleTo(caseFile(), Engine.assess(caseFile(), NOW, NOW), person);
+    Caller caller =
+        new Caller(
+            new TenantUser(framework.partnership(), person),
+            "B. Reeve",
+            List.of(),
+            Set.of(),
+            false,
+            false,
+            framework);
+    return view(caller, visible.journal(), visible.papers(), visible.assessment());
   }
 
   /** Returns the whole case, as the business unit sees it. */

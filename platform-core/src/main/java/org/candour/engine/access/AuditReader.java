@@ -42,7 +42,8 @@ final class AuditReader {
                 .flatMap(step -> step.agencies().stream())
                 .filter(reader::represents)
                 .toList();
-    this.asked = !own.isEmpty();
+    this.asked =
+        !own.isEmpty() && returns.filter(step -> step.state() == StepStatus.State.WAITS).isEmpty();
     this.owes =
         returns
             .filter(

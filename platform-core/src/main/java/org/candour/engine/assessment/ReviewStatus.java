@@ -216,14 +216,37 @@ public record ReviewStatus(
                 .toList());
   }
 
+  /** Returns why the returns of the given step cannot be requested now; empty if they can. */
+  public List<Reason> requestBlockers(String returnsStep) {
+    List<StepStatus> requests = requestsFor(returnsStep).toList();
+    if (requests.stream()
+        .anyMatch(status -> status.state() == StepStatus.State.OPEN || status.isDone())) {
+      return List.of();
+    }
+    Optional<StepStatus> returns = step(returnsStep);
+    if (returns.filter(status -> status.state() == StepStatus.State.NOT_ASKED).isPresent()) {
+      return List.of(
+          Reason.integrity("step", "Returns are not needed, so they cannot be requested."));
+    }
+    return Stream.concat(requests.stream(), returns.stream())
+        .filter(status -> status.state() == StepStatus.State.WAITS)
+        .findFirst()
+        .map(StepStatus::waitsFor)
+        .orElse(List.of());
+  }
+
   /** Returns the open step that is completed by requesting the returns of the given step. */
   public Optional<StepStatus> openRequestFor(String returnsStep) {
-    return steps().stream()
+    return requestsFor(returnsStep)
         .filter(status -> status.state() == StepStatus.State.OPEN)
+        .findFirst();
+  }
+
+  private Stream<StepStatus> requestsFor(String returnsStep) {
+    return steps().stream()
         .filter(
             status ->
                 status.step() instanceof Step.Obligation duty
-                    && duty.requests().equals(Optional.of(returnsStep)))
-        .findFirst();
+                    && duty.requests().equals(Optional.of(returnsStep)));
   }
 }

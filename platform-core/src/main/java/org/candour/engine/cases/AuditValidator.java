@@ -2,6 +2,7 @@ package org.candour.engine.cases;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -39,17 +40,7 @@ record AuditValidator(
   static void validateProgress(
       JournalEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
     if (event instanceof AgencyEvent.AgenciesNamed) {
-      of(context, caseFile, result)
-          .ifPresent(
-              validator ->
-                  validator
-                      .audit()
-                      .missing()
-                      .forEach(
-                          missing ->
-                              result.addViolation(
-                                  Reason.integrity("agencies", missing)
-                                      .withRule(validator.audit().rules().rule()))));
+      of(context, caseFile, result).ifPresent(AuditValidator::requireReady);
     } else if (event instanceof ProgressEvent.StepDone done && done.agency().isPresent()) {
       of(context, caseFile, result)
           .map(AuditValidator::audit)
@@ -111,6 +102,16 @@ record AuditValidator(
     } else if (event instanceof AuditEvent.AuditModerated moderated) {
       validateModeration(moderated);
     }
+  }
+
+  private void requireReady() {
+    Stream.concat(
+            audit.missing().stream(),
+            review.requestBlockers(audit.rules().returns()).stream().map(Reason::says))
+        .forEach(
+            message ->
+                result.addViolation(
+                    Reason.integrity("agencies", message).withRule(audit.rules().rule())));
   }
 
   private boolean isLead() {

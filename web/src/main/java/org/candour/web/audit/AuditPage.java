@@ -3,9 +3,11 @@ package org.candour.web.audit;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.audit.AuditView;
 import org.candour.application.request.Caller;
 import org.candour.domain.pathway.AuditQuestion;
+import org.candour.domain.rule.Reason;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditSubject;
 import org.candour.engine.audit.UrgentConcern;
@@ -16,7 +18,7 @@ import org.candour.web.common.Urls;
 /**
  * View model of an audit's own page: its set-up, the reader's forms and the results.
  *
- * @param missing what must be added before it can be sent
+ * @param missing what must be added or done before it can be sent
  * @param requestUrl where the business unit asks agencies; empty for others, or until it is ready
  * @param columns the headings of the grid
  * @param columnNotes the start of the question under each heading; empty if the columns are
@@ -86,6 +88,11 @@ public record AuditPage(
             .findFirst()
             .or(() -> graded.stream().findFirst())
             .filter(question -> hasSubjects);
+    List<String> missing =
+        Stream.concat(
+                audit.missing().stream(),
+                view.review().requestBlockers(audit.rules().returns()).stream().map(Reason::says))
+            .toList();
     return new AuditPage(
         CaseHeader.of(view.caseView(), "/audit"),
         urls,
@@ -97,8 +104,8 @@ public record AuditPage(
                 || !audit.concerns().isEmpty()
                 || view.agencies().stream().anyMatch(AuditView.Party::own)),
         audit.concerns().stream().filter(UrgentConcern::isOpen).count(),
-        audit.missing(),
-        caller.inBusinessUnit() && !caller.closed() && audit.missing().isEmpty()
+        missing,
+        caller.inBusinessUnit() && !caller.closed() && missing.isEmpty()
             ? CaseHeader.url(caller, view.caseView().reference())
                 + Urls.of("reviews", view.review().review(), "agencies")
                 + "?step="
