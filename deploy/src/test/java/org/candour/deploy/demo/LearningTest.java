@@ -722,6 +722,19 @@ class LearningTest {
   }
 
   @Test
+  void the_business_unit_sends_the_surveys_for_their_owner_but_only_in_order() {
+    String reference = course(3, "P3M2D");
+    LearningCommand managers =
+        new LearningCommand.SendSurvey(REVIEW, SurveyAudience.MANAGERS, true);
+    LearningCommand participants =
+        new LearningCommand.SendSurvey(REVIEW, SurveyAudience.PARTICIPANTS, true);
+
+    assertThat(refusal(execute(MANAGER, reference, managers))).contains("Survey of participants");
+    assertThat(done(execute(MANAGER, reference, participants)).links()).hasSize(3);
+    assertThat(done(execute(MANAGER, reference, managers)).links()).isNotEmpty();
+  }
+
+  @Test
   void managers_get_their_own_questions_after_the_participants() {
     String reference = course(3, "P1M");
     LearningCommand managers =

@@ -28,6 +28,7 @@ import org.candour.application.store.learning.SurveyRepository;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.TextInput;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.LearningEvent;
@@ -43,6 +44,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.learning.Course;
 import org.candour.engine.learning.LearningJournal;
 import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.validation.Authority;
 
 /** Carries out one command on a case that the caller has opened. */
 record LearningCommandHandler(
@@ -272,7 +274,9 @@ record LearningCommandHandler(
     if (step.state() != StepStatus.State.MET) {
       events.add(done(review, step));
     }
-    CaseCommandHandler.UpdatedCase sent = append(events);
+    CaseCommandHandler.UpdatedCase sent =
+        new CaseCommandHandler(senderContext(review, step))
+            .append(opened.row(), opened.journal(), events);
     followUp.after(context, sent.row(), sent.assessment());
     SurveyRepository.Survey survey =
         new SurveyRepository.Survey(opened.row().id(), command.review(), command.audience());
@@ -289,6 +293,38 @@ record LearningCommandHandler(
     }
     issuer.enqueue(survey, outstanding.keySet(), context.person(), sent.entries().size());
     return List.of();
+  }
+
+  /** The business unit completes another owner's step as a report, but never out of order. */
+  private CommandContext senderContext(ReviewStatus review, StepStatus step) {
+    Authority authority =
+        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    Framework version = context.data().history().version(review.version()).orElseThrow();
+    CommandOptions options = context.terms();
+    if (options.basis() != EntryBasis.ACT
+        || !context.caller().inBusinessUnit()
+        || step.step()
+            .owner()
+            .isHeldBy(
+                context.person(),
+                authority.day(),
+                authority.seats(version, opened.assessment().facts()))) {
+      return context;
+    }
+    if (step.state() == StepStatus.State.WAITS) {
+      throw new RollbackException(new Outcome.Refused<>(step.waitsFor()));
+    }
+    return step.state() == StepStatus.State.OPEN
+        ? new CommandContext(
+            context.request(),
+            new CommandOptions(
+                EntryBasis.REPORT,
+                options.happened(),
+                options.why(),
+                options.seen(),
+                options.key(),
+                options.allowsGaps()))
+        : context;
   }
 
   private void removeComment(LearningCommand.RemoveSurveyComment command, ReviewStatus review) {

@@ -136,7 +136,8 @@ final class CourseForms {
                           ? "We will email "
                               + people
                               + " a link that works once, without signing in."
-                          : "Email is not set up, so we will show you a link for each of "
+                          : "Email is not set up, so we will show you a link for "
+                              + (survey.outstanding() == 1 ? "" : "each of ")
                               + people
                               + ", to send yourself.")
                       + " They are asked:"),
