@@ -64,6 +64,7 @@ import org.candour.engine.meetings.BodyFile;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.participants.AssignedTask;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
@@ -337,7 +338,10 @@ public final class CasePageFixture {
             false,
             false,
             framework);
-    return view(caller, visible.journal(), visible.papers(), visible.assessment());
+    return withTasksOf(
+        person,
+        List.copyOf(Engine.assignedTasks(caseFile(), visible.assessment(), person)),
+        view(caller, visible.journal(), visible.papers(), visible.assessment()));
   }
 
   /** Returns the whole case, as the business unit sees it. */
@@ -373,6 +377,10 @@ public final class CasePageFixture {
       appointments.remove(appointments.size() - 1);
     }
     CaseView all = view();
+    return withTasksOf(clerk, all.theirs(), all);
+  }
+
+  private CaseView withTasksOf(PersonId person, List<AssignedTask> theirs, CaseView all) {
     return new CaseView(
         all.caller(),
         all.id(),
@@ -388,8 +396,8 @@ public final class CasePageFixture {
         all.withheld(),
         all.partly(),
         all.answered(),
-        all.theirs(),
-        List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), clerk)),
+        theirs,
+        List.copyOf(Engine.reportOnlyTasks(caseFile(), all.assessment(), person)),
         all.papers(),
         all.toDeclare(),
         all.limited(),

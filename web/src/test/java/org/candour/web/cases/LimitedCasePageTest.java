@@ -2,7 +2,9 @@ package org.candour.web.cases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
@@ -10,7 +12,11 @@ import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.returns.ReturnViewFixture;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.LimitedCasePage;
@@ -82,6 +88,28 @@ class LimitedCasePageTest {
     assertThat(html)
         .containsSubsequence(
             "The school: ", "/return/school\"", "The surgery: ", "/return/surgery\"");
+  }
+
+  @Test
+  void shows_the_lead_family_contact_an_open_promise_and_a_link_to_family_contact() {
+    CasePageFixture fixture = CasePageFixture.withStep("kent", "family-told");
+    PersonId lead = fixture.contactFor("education");
+    fixture.with(
+        new FamilyEvent.RelativeAdded("relative-1", Map.of("name", new Value.Text("Ann Reed"))),
+        new ContactEvent.FamilyContactNamed(lead));
+    fixture.declare(lead);
+    assertThat(render(fixture.seenBy(lead)))
+        .contains("/contacts\"", "You do not need to do anything");
+
+    fixture.with(
+        new ContactEvent.PromiseMade(
+            "promise-1",
+            "relative-1",
+            LocalDate.of(2026, 3, 17),
+            Map.of("promise", new Value.Text("Ring back."))));
+    assertThat(render(fixture.seenBy(lead)))
+        .containsSubsequence("Your tasks", "/contacts\"", "Due tomorrow")
+        .doesNotContain("You do not need to do anything");
   }
 
   @Test

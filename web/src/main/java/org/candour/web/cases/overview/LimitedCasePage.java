@@ -16,12 +16,15 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contacts;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.validation.KnownEntry;
@@ -29,6 +32,7 @@ import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ToDo;
+import org.candour.web.common.Badge;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
@@ -100,13 +104,11 @@ public record LimitedCasePage(
             .map(member -> person(member, family))
             .toList(),
         details(view),
-        new CaseOverviewBuilder(view)
-            .todo().stream()
-                .filter(
-                    task ->
-                        requests.stream()
-                            .noneMatch(request -> request.href().startsWith(task.href())))
-                .toList(),
+        Stream.concat(promises(view, head.base()), new CaseOverviewBuilder(view).todo().stream())
+            .filter(
+                task ->
+                    requests.stream().noneMatch(request -> request.href().startsWith(task.href())))
+            .toList(),
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
         sent(view, head.base()),
         view.assessment().plan().actions().stream()
@@ -115,6 +117,33 @@ public record LimitedCasePage(
         view.accessManagement().canManage() ? head.base() + "/access" : "",
         ContactCard.of(contact),
         more(view, head.base()));
+  }
+
+  /** Promises fall to the lead family contact, who is not offered a step that another role owns. */
+  private static Stream<ToDo> promises(CaseView view, String base) {
+    String lead = Owner.FamilyContact.of(view.caller().who().person()).code();
+    return view.assessment().all().stream()
+        .flatMap(
+            review ->
+                review.steps().stream()
+                    .filter(
+                        step ->
+                            review.offers().stream()
+                                .noneMatch(
+                                    offer ->
+                                        offer.step().equals(step.step().id())
+                                            && view.isTheirs(review.review(), offer))))
+        .flatMap(step -> step.due().stream())
+        .filter(due -> due.isOpen() && due.responsibleParty().equals(lead))
+        .min(StepDeadline.SOONEST)
+        .map(
+            due ->
+                new ToDo(
+                    due.stepName(),
+                    base + "/contacts",
+                    "",
+                    Badge.of(due, view.assessment().about())))
+        .stream();
   }
 
   private static Optional<String> subjectName(CaseView view) {
@@ -255,6 +284,9 @@ public record LimitedCasePage(
 
   private static List<Link> more(CaseView view, String base) {
     List<Link> links = new ArrayList<>();
+    if (Contacts.lead(view.history()).equals(Optional.of(view.caller().who().person()))) {
+      links.add(Link.to("Family contact", base + "/contacts"));
+    }
     if (view.papers().stream().anyMatch(paper -> paper.against().isEmpty())) {
       links.add(Link.to("Papers shared with you", base + "/papers"));
     }
