@@ -35,6 +35,10 @@ record CrawlResponse(int status, String head, String body) {
   private static final Pattern MOMENT =
       Pattern.compile("\\d{4}-\\d{2}-\\d{2}T\\d{2}:\\d{2}(:[\\d.]+)?Z");
 
+  /** A refusal can quote the current time, which may pass a minute between two requests. */
+  private static final Pattern TIME_OF_DAY =
+      Pattern.compile("(?<=\\d{4} at )(\\d{1,2}(:\\d{2})?[ap]m|midday)");
+
   private static final Pattern KEY =
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
 
@@ -72,7 +76,8 @@ record CrawlResponse(int status, String head, String body) {
 
   /** Returns the response without its timestamps and freshly generated form keys. */
   CrawlResponse normalised() {
-    return new CrawlResponse(status, normalised(head), normalised(body));
+    String text = status == 422 ? TIME_OF_DAY.matcher(body).replaceAll("a time") : body;
+    return new CrawlResponse(status, normalised(head), normalised(text));
   }
 
   private static String normalised(String text) {
