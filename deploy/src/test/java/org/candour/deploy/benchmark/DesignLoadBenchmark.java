@@ -144,6 +144,8 @@ class DesignLoadBenchmark {
         samples.addAll(user.get());
       }
       HostedService.Usage used = service.usage().since(before);
+      // an overloaded service is still responding after the measured period
+      double elapsed = (System.nanoTime() - from) / 1e9;
       System.out.printf(
           Locale.UK,
           "%s partnerships, %s cases, %d users, %d s after a warm-up of %d s; load average %.1f%n"
@@ -154,8 +156,8 @@ class DesignLoadBenchmark {
           seconds,
           warmUp,
           HostedService.loadAverage(),
-          100 * used.service() / seconds,
-          100 * used.database() / seconds,
+          100 * used.service() / elapsed,
+          100 * used.database() / elapsed,
           LoadProbe.heap(Files.readString(service.running().gcLog()).substring(logStart)));
       report(samples, from);
       print("packs", packs.get());
