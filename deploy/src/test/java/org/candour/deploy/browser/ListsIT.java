@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.io.InputStream;
@@ -136,8 +137,7 @@ class ListsIT extends BrowserTest {
     v.assertShows("Only you can see it");
     assertAccessible(page);
     screenshot(page, "own-notes");
-    v.open("/work?whose=mine");
-    v.assertShows("Ring the ward about the lead.");
+    assertTrue(findsOwnTask(v, page, "Ring the ward about the lead."));
     assertAccessible(page);
 
     v.signInAs("Imran Qureshi");
@@ -147,7 +147,19 @@ class ListsIT extends BrowserTest {
     v.signInAs("Grace Adeyemi");
     page.navigate(aCase + "/notes");
     v.press("Mark as completed");
-    v.open("/work?whose=mine");
-    assertFalse(page.content().contains("Ring the ward"));
+    assertFalse(findsOwnTask(v, page, "Ring the ward"));
+  }
+
+  /** Looks on every page, because the date and the other tests decide how many tasks come first. */
+  private static boolean findsOwnTask(BrowserUser user, Page page, String task) {
+    user.open("/work?whose=mine");
+    Locator next = page.locator("main a[rel=next]");
+    while (!page.locator("main").innerText().contains(task)) {
+      if (next.count() == 0) {
+        return false;
+      }
+      page.navigate((String) next.evaluate("link => link.href"));
+    }
+    return true;
   }
 }
