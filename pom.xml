@@ -36,6 +36,8 @@
     <argLine/>
     <!-- most test classes finish before the C2 JIT compiler pays off -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- The default code cache and metaspace are too small for a fork that runs hundreds of classes. Huge pages are Linux only. -->
+    <test.memory>-XX:+UseSerialGC -Xms768m -Xmx768m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
     <test.processes>2</test.processes>
     <test.services>3</test.services>
     <!-- slow tests run only in "deploy/test whole" -->
@@ -560,7 +562,7 @@
             <!-- two test classes at a time, each fork with its own database -->
             <forkCount>${test.processes}</forkCount>
             <!-- evaluated late, after other plugins have set the properties -->
-            <argLine>@{argLine} ${test.compiler} -XX:+UseSerialGC -Xmx768m -Duser.timezone=UTC</argLine>
+            <argLine>@{argLine} ${test.compiler} ${test.memory} -Duser.timezone=UTC</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -452,7 +452,7 @@
             <exclude>**/DailyBackupJobIT.java</exclude>
             <exclude>**/AccountChangeIT.java,**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
           </excludes>
-          <argLine>${test.compiler} -XX:+UseSerialGC -Xmx768m -Duser.timezone=UTC</argLine>
+          <argLine>${test.compiler} ${test.memory} -Duser.timezone=UTC</argLine>
           <systemPropertyVariables>
             <candour.test.dist>${dist}</candour.test.dist>
             <arquillian.launch>payara-micro</arquillian.launch>
