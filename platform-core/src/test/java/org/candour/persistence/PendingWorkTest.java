@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.mail.NoticeQueries;
 import org.candour.application.mail.OutboxRepository;
@@ -31,6 +32,7 @@ import org.candour.application.store.publication.ReleaseRepository;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.pathway.ReleaseKind;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.sql.Sql;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +86,43 @@ class PendingWorkTest {
 
     assertThat(pending(db)).isEmpty();
     assertThat(lists(db, all -> all.withEmailsDue(LATER, LATER))).isTrue();
+  }
+
+  @Test
+  void looking_for_work_does_not_read_the_messages_already_sent(TestStore db) {
+    String subject = message(db, "yours").subject();
+    List<OutboxRow> sent =
+        IntStream.range(0, 500)
+            .mapToObj(
+                i ->
+                    OutboxRow.of(
+                        TestStore.id(), TestStore.SAM, "yours", subject, "a" + i, "1", LATER))
+            .toList();
+    long before = rowsReadToFindWork(db);
+    outbox(db, outbox -> outbox.put(db.here(), sent));
+    outbox(
+        db,
+        outbox ->
+            outbox.end(
+                db.here(),
+                sent.stream().map(OutboxRow::id).toList(),
+                OutboxRow.State.SENT,
+                "",
+                LATER));
+    assertThat(rowsReadToFindWork(db) - before).isLessThan(sent.size());
+  }
+
+  private static long rowsReadToFindWork(TestStore db) {
+    return db.get(
+        tx -> {
+          Sql sql = ((JpaTx) tx).sql();
+          long before = DueDatesTest.handlerReads(sql);
+          PendingWorkRepository work = tx.repository(PendingWorkRepository.class);
+          assertThat(work.withEmailsDue(LATER, LATER)).doesNotContain(db.here());
+          assertThat(work.withWebhooksDue(LATER)).doesNotContain(db.here());
+          assertThat(work.partnershipsWith(Work.NOTICES)).doesNotContain(db.here());
+          return DueDatesTest.handlerReads(sql) - before;
+        });
   }
 
   @Test

@@ -1,10 +1,13 @@
 package org.candour.persistence.jpa;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts instants for DATETIME(6) columns, which hold UTC to the microsecond. */
@@ -20,6 +23,16 @@ public final class SqlTimestamps {
       throw new IllegalArgumentException("finer than a microsecond: " + instant);
     }
     return Timestamp.from(instant);
+  }
+
+  /** Reads a column without {@code getTimestamp}, which sets up a calendar for each value. */
+  public static Optional<Instant> read(ResultSet row, int column) throws SQLException {
+    return Optional.ofNullable(row.getObject(column, LocalDateTime.class))
+        .map(time -> time.toInstant(ZoneOffset.UTC));
+  }
+
+  public static Optional<Instant> read(ResultSet row, String column) throws SQLException {
+    return read(row, row.findColumn(column));
   }
 
   /** Converts an instant for comparison with stored values, truncating to microseconds. */

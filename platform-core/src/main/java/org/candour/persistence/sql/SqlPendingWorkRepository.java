@@ -24,8 +24,8 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
                   + " or "
                   + exists("move_case", "w.state = 'waiting'");
           case NOTICES ->
-              exists(
-                  "outbox",
+              inOutbox(
+                  "outbox_kind",
                   "w.kind = 'notice' and w.why <> 'settled' and w.state in ('sent', 'dropped')");
         };
     return partnershipsWhere(condition, List.of());
@@ -34,8 +34,8 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
   @Override
   public List<PartnershipId> withEmailsDue(Instant now, Instant digest) {
     return partnershipsWhere(
-        exists(
-                "outbox",
+        inOutbox(
+                "outbox_state",
                 "w.state = 'waiting' and w.callback = '' and if(w.mail <> '', w.next_at <= ?,"
                     + " w.put_at <= ? or not (select r.daily from person r"
                     + " where r.partnership = w.partnership and r.person = w.person))")
@@ -47,7 +47,7 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
   @Override
   public List<PartnershipId> withWebhooksDue(Instant now) {
     return partnershipsWhere(
-        exists("outbox", "w.state = 'waiting' and w.callback <> '' and w.next_at <= ?"),
+        inOutbox("outbox_state", "w.state = 'waiting' and w.callback <> '' and w.next_at <= ?"),
         timestamps(now));
   }
 
@@ -98,7 +98,7 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
         row ->
             new PartnershipActivity(
                 new PartnershipId(row.getString(1)),
-                row.getTimestamp(2).toInstant(),
+                SqlTimestamps.read(row, 2).orElseThrow(),
                 row.getLong(3),
                 Duration.ofSeconds(row.getLong(4))),
         List.of());
@@ -113,6 +113,15 @@ public record SqlPendingWorkRepository(Sql sql) implements PendingWorkRepository
 
   private static List<Timestamp> timestamps(Instant... instants) {
     return Stream.of(instants).map(SqlTimestamps::forComparison).toList();
+  }
+
+  /** With EXISTS, or without the index, the planner reads every message that was ever sent. */
+  private static String inOutbox(String index, String condition) {
+    return "(select 1 from outbox w force index ("
+        + index
+        + ") where w.partnership = p.partnership and "
+        + condition
+        + " limit 1) = 1";
   }
 
   private static String exists(String table, String condition) {

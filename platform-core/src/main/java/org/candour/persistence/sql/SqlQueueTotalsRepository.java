@@ -34,7 +34,7 @@ public record SqlQueueTotalsRepository(Sql sql) implements QueueTotalsRepository
   /** Counts outbox rows. A row without a webhook id is an email. */
   private long outbox(String state, String callback) {
     return count(
-        "outbox o on o.partnership = p.partnership and o.state = '"
+        "outbox o force index (outbox_state) on o.partnership = p.partnership and o.state = '"
             + state
             + "' and o.callback "
             + callback
