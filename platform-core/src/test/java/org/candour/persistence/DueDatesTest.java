@@ -17,6 +17,8 @@ import org.candour.application.store.DueRow;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @OnDatabase
 @DisplayName("The deadline projection")
@@ -102,10 +104,11 @@ class DueDatesTest {
     assertEquals(60, count);
   }
 
-  @Test
-  void gives_the_earliest_rows_of_several_owners_whether_or_not_all_fit(TestStore db) {
+  @ParameterizedTest
+  @ValueSource(ints = {30, 150, 151})
+  void gives_the_earliest_rows_of_several_owners_whether_or_not_all_fit(int each, TestStore db) {
     List<DueRow> rows = new ArrayList<>();
-    for (int i = 0; i < 30; i++) {
+    for (int i = 0; i < each; i++) {
       rows.add(owed("lead", 3 * i));
       rows.add(owed("chair", 3 * i + 1));
       rows.add(owed("clerk", 3 * i + 2));
@@ -115,12 +118,14 @@ class DueDatesTest {
     List<DueRow> theirs =
         rows.stream().filter(row -> !row.responsibleParty().equals("clerk")).toList();
 
-    for (int most : new int[] {40, 60, 61}) {
-      assertEquals(
-          theirs.subList(0, Math.min(most, 60)),
-          db.get(tx -> tx.dueDates().next(db.here(), TestStore.ALL, filter, 0, most)).stream()
-              .map(DueItem::row)
-              .toList());
+    for (int skip : new int[] {0, 7}) {
+      for (int most : new int[] {40, 60, 61}) {
+        assertEquals(
+            theirs.stream().skip(skip).limit(most).toList(),
+            db.get(tx -> tx.dueDates().next(db.here(), TestStore.ALL, filter, skip, most)).stream()
+                .map(DueItem::row)
+                .toList());
+      }
     }
   }
 

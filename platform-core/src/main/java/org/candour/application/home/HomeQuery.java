@@ -44,7 +44,7 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
 
   static HomeQuery of(RequestContext request) {
     WorkListQueries lists = new WorkListQueries(request);
-    return new HomeQuery(request, lists, lists.owingScope());
+    return new HomeQuery(request, lists, lists.checkedForExclusions(lists.owingScope()));
   }
 
   static boolean requiresDeclarations(RequestContext request) {

@@ -14,13 +14,15 @@ import org.candour.engine.access.AccessProfile;
  *     org.candour.engine.access.Parties}
  * @param responsibleParty the codes under which they owe tasks. Of a review that they do not read
  *     in full, a list shows only these deadlines
+ * @param mayBeExcluded false only if this transaction has found that no case excludes them
  */
 public record AccessScope(
     PersonId person,
     boolean everyCase,
     Set<String> parties,
     LocalDate day,
-    Set<String> responsibleParty) {
+    Set<String> responsibleParty,
+    boolean mayBeExcluded) {
   public AccessScope {
     parties = Set.copyOf(parties);
     responsibleParty = Set.copyOf(responsibleParty);
@@ -28,11 +30,16 @@ public record AccessScope(
 
   /** For a list that shows no deadlines. */
   public AccessScope(PersonId person, boolean everyCase, Set<String> parties, LocalDate day) {
-    this(person, everyCase, parties, day, Set.of());
+    this(person, everyCase, parties, day, Set.of(), true);
   }
 
   public AccessScope owing(Set<String> codes) {
-    return new AccessScope(person, everyCase, parties, day, codes);
+    return new AccessScope(person, everyCase, parties, day, codes, mayBeExcluded);
+  }
+
+  /** Lets lists skip their check of each row. Use it only in a transaction that changes no case. */
+  public AccessScope excludedFromNoCase() {
+    return new AccessScope(person, everyCase, parties, day, responsibleParty, false);
   }
 
   public static AccessScope of(AccessProfile profile) {

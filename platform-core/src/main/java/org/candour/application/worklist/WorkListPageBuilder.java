@@ -139,7 +139,7 @@ record WorkListPageBuilder(
   }
 
   ListRows.Work work(int number) {
-    AccessScope scope = lists.to();
+    AccessScope scope = lists.checkedForExclusions(lists.to());
     return lists.work(
         new ListRows.Counts(
             request()

@@ -198,6 +198,13 @@ public record WorkListQueries(RequestContext request) {
     return new SearchCandidates(request).scope().owing(callerOwnerCodes());
   }
 
+  /** Checks once for conflicts of interest, which most users lack, for a page of many lists. */
+  public AccessScope checkedForExclusions(AccessScope scope) {
+    return request.tx().parties().casesExcluding(partnership(), scope.person()).isEmpty()
+        ? scope.excludedFromNoCase()
+        : scope;
+  }
+
   /** Returns the caller's access scope. */
   public AccessScope to() {
     AccessScope scope = new SearchCandidates(request).scope();

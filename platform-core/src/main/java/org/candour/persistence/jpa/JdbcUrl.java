@@ -27,6 +27,9 @@ public final class JdbcUrl {
     settings.put("prepStmtCacheSize", "250");
     settings.put("prepStmtCacheSqlLimit", "8192");
     settings.put("useLocalSessionState", "true");
+    // a plain buffer; reading ahead costs an extra system call for each read
+    settings.put("useReadAheadInput", "false");
+    settings.put("useUnbufferedInput", "false");
     settings.put("fallbackToSystemKeyStore", "false");
     // for multi-host URLs in a syntax that NamedServers leaves to the driver
     settings.put("failOverReadOnly", "false");

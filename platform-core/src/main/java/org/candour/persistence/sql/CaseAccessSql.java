@@ -36,6 +36,9 @@ record CaseAccessSql(PartnershipId p, AccessScope to) {
 
   /** Returns the condition that the user is not excluded from the case. */
   String notExcluded(String column, List<Object> values) {
+    if (!to.mayBeExcluded()) {
+      return "true";
+    }
     values.add(p.value());
     values.add(to.person().value());
     return "(select 1 from case_exclusion x where x.partnership = ? and x.case_id = "

@@ -32,33 +32,36 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
       "(select 1 from review_case r where r.partnership = due.partnership and r.id = due.subject"
           + " limit 1) is null";
 
+  /** Sorting this many rows costs less than a query for each owner. */
+  private static final int FEW_ROWS = 300;
+
   private static final String ORDER = " order by due_at, subject, line limit ?";
 
   List<DueItem> rows(Sql sql, long before, int most) {
     if (matchesNoOwner()) {
       return List.of();
     }
-    if (before == 0 && most > DueItem.PAGE && owners().size() > 1) {
-      List<DueItem> any = anyOfOwners(sql, most);
-      if (any.size() < most) {
-        return any;
-      }
-    }
     List<Object> values = new ArrayList<>();
-    String text = rows(before, most, values);
-    return sql.query(text, DueQuery::read, values);
+    String rows;
+    if (owners().isEmpty()) {
+      rows = fromDueDateIndex(values);
+    } else if (most > DueItem.PAGE && owners().size() > 1 && ownersHaveFewRows(sql)) {
+      rows = "due force index (due_owes)" + where(values) + ownerCondition(values);
+    } else {
+      rows = fromOwnerIndex(before + most, values);
+    }
+    values.add(most);
+    values.add(before);
+    return sql.query(
+        withCases("select * from " + rows + ORDER + " offset ?"), DueQuery::read, values);
   }
 
-  /**
-   * Reads up to {@code most} of the owners' rows, not necessarily the earliest, and sorts them.
-   * Most people have fewer, and this costs far less than a query for each owner.
-   */
-  private List<DueItem> anyOfOwners(Sql sql, int most) {
-    List<Object> values = new ArrayList<>();
+  /** Reads only the index, so it also counts rows that the filter or the user's access hides. */
+  private boolean ownersHaveFewRows(Sql sql) {
+    List<Object> values = new ArrayList<>(List.of(p.value()));
     String rows =
-        "select * from due force index (due_owes)" + where(values) + ownerCondition(values);
-    values.add(most);
-    return sql.query(withCases(rows + " limit ?"), DueQuery::read, values);
+        "select 1 from due force index (due_owes) where partnership = ?" + ownerCondition(values);
+    return sql.query(rows + " limit 1 offset " + FEW_ROWS, row -> true, values).isEmpty();
   }
 
   Map<String, Instant> earliest(Sql sql, List<String> subjects) {
@@ -71,7 +74,10 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
             + ") group by subject";
     values.addAll(subjects);
     return sql
-        .query(text, row -> Map.entry(row.getString(1), row.getTimestamp(2).toInstant()), values)
+        .query(
+            text,
+            row -> Map.entry(row.getString(1), SqlTimestamps.read(row, 2).orElseThrow()),
+            values)
         .stream()
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
@@ -129,16 +135,6 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
 
   private Set<String> owners() {
     return new TreeSet<>(filter.responsibleParty().orElse(Set.of()));
-  }
-
-  private String rows(long before, int most, List<Object> values) {
-    String rows =
-        filter.responsibleParty().isEmpty()
-            ? fromDueDateIndex(values)
-            : fromOwnerIndex(before + most, values);
-    values.add(most);
-    values.add(before);
-    return withCases("select * from " + rows + ORDER + " offset ?");
   }
 
   private static String withCases(String rows) {
@@ -216,7 +212,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
             row.getString("owes"),
             row.getInt("rung"),
             row.getString("occurrence"),
-            row.getTimestamp("due_at").toInstant(),
+            SqlTimestamps.read(row, "due_at").orElseThrow(),
             row.getString("state"));
     return new DueItem(
         row.getString("subject"),

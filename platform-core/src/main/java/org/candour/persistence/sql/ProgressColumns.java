@@ -2,7 +2,7 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -120,7 +120,7 @@ final class ProgressColumns {
         row.getString("review"),
         row.getString("review_type"),
         constant(ReviewProgressRow.Phase.class, row.getString("phase")),
-        row.getTimestamp("urgent_at").toInstant(),
+        SqlTimestamps.read(row, "urgent_at").orElseThrow(),
         row.getString("stage"),
         row.getString("outcome"),
         row.getString("outcome_name"),
@@ -134,14 +134,14 @@ final class ProgressColumns {
   }
 
   private static Optional<ClockSnapshot> clock(ResultSet row) throws SQLException {
-    Timestamp due = row.getTimestamp("clock_due_at");
-    return due == null
+    Optional<Instant> due = SqlTimestamps.read(row, "clock_due_at");
+    return due.isEmpty()
         ? Optional.empty()
         : Optional.of(
             new ClockSnapshot(
                 row.getString("clock_caption"),
                 row.getObject("clock_start", LocalDate.class),
-                due.toInstant(),
+                due.get(),
                 constant(StatutoryClock.Unit.class, row.getString("clock_unit")),
                 row.getInt("clock_length"),
                 row.getBoolean("clock_target"),
@@ -164,7 +164,7 @@ final class ProgressColumns {
         constant(OpenTaskRow.Kind.class, row.getString("kind")),
         row.getInt("priority"),
         row.getString("name"),
-        Optional.ofNullable(row.getTimestamp("due_at")).map(Timestamp::toInstant),
+        SqlTimestamps.read(row, "due_at"),
         row.getBoolean("target"),
         row.getObject("waiting_since", LocalDate.class));
   }

@@ -14,6 +14,7 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.StoredEntry;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.AuditTrailSnapshot;
 import org.candour.proof.ByteString;
 
@@ -96,9 +97,9 @@ record SqlAppointmentAuditReader(Sql sql, PartnershipId p) {
         row.getLong("place"),
         row.getString("kind"),
         row.getInt("format"),
-        row.getTimestamp("happened_from").toInstant(),
+        SqlTimestamps.read(row, "happened_from").orElseThrow(),
         Optional.ofNullable(row.getObject("happened_day", LocalDate.class)),
-        row.getTimestamp("recorded").toInstant(),
+        SqlTimestamps.read(row, "recorded").orElseThrow(),
         new PersonId(row.getString("person")),
         row.getInt("framework"),
         row.getInt("calendar"),

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.candour.application.store.Ids;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.AuditEntryRow;
 import org.candour.proof.AuditTrailSnapshot;
 import org.candour.proof.AuditValueRow;
@@ -214,10 +215,10 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
     LocalDate day = row.getObject("happened_day", LocalDate.class);
     columns.put("kind", row.getString("kind"));
     columns.put("person", row.getString("person"));
-    columns.put("recorded", row.getTimestamp("recorded").toInstant().toString());
+    columns.put("recorded", SqlTimestamps.read(row, "recorded").orElseThrow().toString());
     columns.put("framework", row.getString("framework"));
     columns.put("calendar", row.getString("calendar"));
-    columns.put("happened_from", row.getTimestamp("happened_from").toInstant().toString());
+    columns.put("happened_from", SqlTimestamps.read(row, "happened_from").orElseThrow().toString());
     columns.put("happened_day", day == null ? "" : day.toString());
     return new AuditEntryRow(
         row.getString("subject"),

@@ -74,7 +74,7 @@ public record SqlCaseMigrationRepository(Sql sql) implements CaseMigrationReposi
         row.getString("id"),
         row.getInt("framework"),
         new PersonId(row.getString("person")),
-        row.getTimestamp("started_at").toInstant());
+        SqlTimestamps.read(row, "started_at").orElseThrow());
   }
 
   @Override

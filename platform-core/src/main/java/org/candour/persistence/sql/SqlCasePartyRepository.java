@@ -207,7 +207,9 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
             + " order by w.asked_at, w.case_id, w.person limit ?",
         row ->
             new AccessRequestRow(
-                row.getString(1), new PersonId(row.getString(2)), row.getTimestamp(3).toInstant()),
+                row.getString(1),
+                new PersonId(row.getString(2)),
+                SqlTimestamps.read(row, 3).orElseThrow()),
         values);
   }
 

@@ -2,7 +2,6 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.temporal.ChronoField;
 import java.util.ArrayList;
@@ -420,11 +419,11 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     return new CaseRow(
         row.getString("id"),
         row.getString("reference"),
-        row.getTimestamp("opened_at").toInstant(),
+        SqlTimestamps.read(row, "opened_at").orElseThrow(),
         row.getString("kind"),
         row.getString("status"),
-        Optional.ofNullable(row.getTimestamp("next_due_at")).map(Timestamp::toInstant),
-        row.getTimestamp("updated_at").toInstant(),
+        SqlTimestamps.read(row, "next_due_at"),
+        SqlTimestamps.read(row, "updated_at").orElseThrow(),
         ByteString.of(row.getBytes("tag")),
         row.getString("reckoned_by"),
         parseSubject(row.getString("about")));

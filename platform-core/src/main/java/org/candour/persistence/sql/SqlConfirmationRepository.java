@@ -46,7 +46,7 @@ public record SqlConfirmationRepository(Sql sql) implements ConfirmationReposito
                 row.getString("case_id"),
                 person,
                 row.getLong("place"),
-                row.getTimestamp("at_moment").toInstant(),
+                SqlTimestamps.read(row, "at_moment").orElseThrow(),
                 row.getBoolean("it_waits")),
         List.of(partnership.value(), person.value(), confirms, SqlTimestamps.forComparison(since)));
   }

@@ -7,6 +7,7 @@ import org.candour.application.store.MeetingRow;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
 /** The query that joins draft minutes to the meetings projection, and their JDBC row mapper. */
@@ -28,7 +29,7 @@ public record SqlDraftMinutesQueries(Sql sql) {
         row.getString("part"),
         row.getInt("number"),
         new PersonId(row.getString("person")),
-        row.getTimestamp("written_at").toInstant(),
+        SqlTimestamps.read(row, "written_at").orElseThrow(),
         ByteString.of(row.getBytes("content")));
   }
 }

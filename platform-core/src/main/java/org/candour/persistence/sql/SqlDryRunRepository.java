@@ -64,7 +64,7 @@ public record SqlDryRunRepository(Sql sql) implements DryRunRepository {
     return new TrialRow(
         row.getString("tried"),
         new PersonId(row.getString("person")),
-        row.getTimestamp("started_at").toInstant(),
+        SqlTimestamps.read(row, "started_at").orElseThrow(),
         TrialRow.State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)),
         row.getInt("cases"),
         row.getInt("done"),

@@ -92,7 +92,7 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
                     row.getString(5),
                     row.getInt(6),
                     row.getString(7),
-                    row.getTimestamp(8).toInstant(),
+                    SqlTimestamps.read(row, 8).orElseThrow(),
                     row.getString(9))),
         List.of(partnership.value(), subject));
   }

@@ -2,7 +2,6 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -28,10 +27,13 @@ import org.jspecify.annotations.Nullable;
  * of a sequence number gets a duplicate key error.
  */
 public final class SqlJournalRepository implements JournalRepository {
-  private static final String ENTRIES =
+  private static final String ENTRY_COLUMNS =
       "select s.kind as subject_kind, e.subject, e.place, e.kind, e.format, e.happened_from,"
           + " e.happened_day, e.recorded, e.person, e.framework, e.calendar, e.content,"
-          + " e.previous_hash, e.hash from subject s join journal_entry e"
+          + " e.previous_hash, e.hash";
+  private static final String ENTRIES =
+      ENTRY_COLUMNS
+          + " from subject s join journal_entry e"
           + " on e.partnership = s.partnership and e.subject = s.id where s.partnership = ? and ";
 
   private static final String VALUES =
@@ -74,7 +76,12 @@ public final class SqlJournalRepository implements JournalRepository {
     return subjects.isEmpty()
         ? List.of()
         : sql.query(
-            ENTRIES + "s.id in (" + Sql.placeholders(subjects) + ") order by e.subject, e.place",
+            // starting from the subjects would sort the entries in a temporary table on disk
+            ENTRY_COLUMNS
+                + " from journal_entry e force index (primary) straight_join subject s"
+                + " on s.partnership = e.partnership and s.id = e.subject where e.partnership = ? and e.subject in ("
+                + Sql.placeholders(subjects)
+                + ") order by e.subject, e.place",
             SqlJournalRepository::entry,
             keys(partnership, subjects));
   }
@@ -120,9 +127,9 @@ public final class SqlJournalRepository implements JournalRepository {
         row.getLong(3),
         row.getString(4),
         row.getInt(5),
-        row.getTimestamp(6).toInstant(),
+        SqlTimestamps.read(row, 6).orElseThrow(),
         Optional.ofNullable(row.getObject(7, LocalDate.class)),
-        row.getTimestamp(8).toInstant(),
+        SqlTimestamps.read(row, 8).orElseThrow(),
         new PersonId(row.getString(9)),
         row.getInt(10),
         row.getInt(11),
@@ -138,7 +145,7 @@ public final class SqlJournalRepository implements JournalRepository {
         row.getLong(2),
         Optional.ofNullable(row.getBytes(4)).map(ByteString::of),
         Optional.ofNullable(row.getBytes(5)).map(ByteString::of),
-        Optional.ofNullable(row.getTimestamp(6)).map(Timestamp::toInstant));
+        SqlTimestamps.read(row, 6));
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.candour.application.store.LeaseRepository;
+import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlLeaseRepository(Sql sql) implements LeaseRepository {
 
@@ -30,7 +31,8 @@ public record SqlLeaseRepository(Sql sql) implements LeaseRepository {
 
   @Override
   public Instant clock() {
-    return sql.query("select utc_timestamp(6)", row -> row.getTimestamp(1).toInstant(), List.of())
+    return sql.query(
+            "select utc_timestamp(6)", row -> SqlTimestamps.read(row, 1).orElseThrow(), List.of())
         .get(0);
   }
 }

@@ -195,7 +195,7 @@ public record SqlMeetingRepository(Sql sql) implements MeetingRepository {
     return new MeetingRow(
         row.getString("body"),
         row.getString("meeting"),
-        row.getTimestamp("starts_at").toInstant(),
+        SqlTimestamps.read(row, "starts_at").orElseThrow(),
         row.getString(state),
         row.getInt("items"));
   }

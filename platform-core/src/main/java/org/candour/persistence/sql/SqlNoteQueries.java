@@ -11,6 +11,7 @@ import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.notes.OwnTaskItem;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;
 
 /** The statements on private notes that involve other tables: case access and appointments. */
@@ -44,7 +45,7 @@ public record SqlNoteQueries(Sql sql) {
         row.getString("subject"),
         new PersonId(row.getString("person")),
         row.getString("about"),
-        row.getTimestamp("written_at").toInstant(),
+        SqlTimestamps.read(row, "written_at").orElseThrow(),
         ByteString.of(row.getBytes("content")),
         Optional.ofNullable(row.getObject("due_on", LocalDate.class)),
         row.getBoolean("done"));

@@ -334,13 +334,13 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         row.getString("subject"),
         row.getString("about"),
         row.getString("occurrence"),
-        row.getTimestamp("put_at").toInstant(),
+        SqlTimestamps.read(row, "put_at").orElseThrow(),
         row.getString("mail"),
         row.getInt("tries"),
         State.valueOf(row.getString("state").toUpperCase(Locale.ROOT)),
         row.getString("why"),
-        row.getTimestamp("next_at").toInstant(),
-        Optional.ofNullable(row.getTimestamp("ended_at")).map(Timestamp::toInstant),
+        SqlTimestamps.read(row, "next_at").orElseThrow(),
+        SqlTimestamps.read(row, "ended_at"),
         row.getString("callback"));
   }
 }

@@ -2,7 +2,6 @@ package org.candour.persistence.sql;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -150,9 +149,9 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
         row.getString("about"),
         row.getInt("number"),
         new PersonId(row.getString("person")),
-        row.getTimestamp("made_at").toInstant(),
+        SqlTimestamps.read(row, "made_at").orElseThrow(),
         Optional.ofNullable(row.getBytes("laid")).map(ByteString::of),
-        Optional.ofNullable(row.getTimestamp("sent_at")).map(Timestamp::toInstant));
+        SqlTimestamps.read(row, "sent_at"));
   }
 
   private static PackCopyRow copy(ResultSet row) throws SQLException {
@@ -160,7 +159,7 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
         row.getString("pack"),
         row.getString("readers"),
         new PersonId(row.getString("person")),
-        row.getTimestamp("asked_at").toInstant(),
+        SqlTimestamps.read(row, "asked_at").orElseThrow(),
         State.valueOf(row.getString("state")),
         row.getInt("done"),
         row.getInt("parts"),

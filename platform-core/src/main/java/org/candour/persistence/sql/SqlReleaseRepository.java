@@ -115,7 +115,7 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
         row.getString("address"),
         row.getInt("edition"),
         row.getObject("published_on", LocalDate.class),
-        row.getTimestamp("updated_at").toInstant(),
+        SqlTimestamps.read(row, "updated_at").orElseThrow(),
         row.getBoolean("withdrawn"),
         files,
         SqlLearningRepository.themes(row));
@@ -129,7 +129,7 @@ public record SqlReleaseRepository(Sql sql) implements ReleaseRepository {
             row ->
                 new PageSetting(
                     new PersonId(row.getString("turned_on_by")),
-                    row.getTimestamp("turned_on_at").toInstant()),
+                    SqlTimestamps.read(row, "turned_on_at").orElseThrow()),
             List.of(partnership.value()))
         .stream()
         .findFirst();

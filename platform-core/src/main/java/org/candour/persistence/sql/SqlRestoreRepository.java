@@ -34,7 +34,7 @@ public record SqlRestoreRepository(Sql sql) implements RestoreRepository {
         .query(
             "select id, backup_at from restored where settled_at is null"
                 + " order by restored_at desc limit 1",
-            row -> new Restore(row.getString(1), row.getTimestamp(2).toInstant()),
+            row -> new Restore(row.getString(1), SqlTimestamps.read(row, 2).orElseThrow()),
             List.of())
         .stream()
         .findFirst();

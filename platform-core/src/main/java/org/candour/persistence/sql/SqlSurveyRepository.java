@@ -51,7 +51,7 @@ public record SqlSurveyRepository(Sql sql) implements SurveyRepository {
                         row.getString("review"),
                         SurveyAudience.valueOf(row.getString("audience"))),
                     row.getLong("recipient"),
-                    row.getTimestamp("expires_at").toInstant()),
+                    SqlTimestamps.read(row, "expires_at").orElseThrow()),
             List.of(partnership.value(), hash.array()))
         .stream()
         .findFirst();

@@ -94,7 +94,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
   /** Maps a leaf with the first head that includes it. The query must join {@code signed_head}. */
   static StampedLeaf stamped(ResultSet row) throws SQLException {
     return new StampedLeaf(
-        row.getLong("counter"), row.getTimestamp("made_at").toInstant(), leaf(row));
+        row.getLong("counter"), SqlTimestamps.read(row, "made_at").orElseThrow(), leaf(row));
   }
 
   @Override
@@ -151,10 +151,10 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
   @Override
   public List<End> ends(PartnershipId partnership) {
     return sql.query(
-        "select e.subject, e.place, e.hash from journal_entry e join"
-            + " (select subject, max(place) as place from journal_entry where partnership = ?"
-            + " group by subject) m on m.subject = e.subject and m.place = e.place"
-            + " where e.partnership = ? order by e.subject",
+        "select e.subject, e.place, e.hash from (select subject, max(place) as place"
+            + " from journal_entry force index (primary) where partnership = ? group by subject) m"
+            + " straight_join journal_entry e on e.subject = m.subject and e.place = m.place"
+            + " where e.partnership = ? order by m.subject",
         row -> new End(row.getString(1), row.getLong(2), ByteString.of(row.getBytes(3))),
         List.of(partnership.value(), partnership.value()));
   }

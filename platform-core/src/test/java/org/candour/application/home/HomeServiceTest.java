@@ -120,7 +120,7 @@ class HomeServiceTest {
 
     // Each transaction begins by checking the version of the reference data.
     assertThat(sent).filteredOn(sql -> sql.contains("max(version) from framework")).hasSize(1);
-    assertThat(sent).noneMatch(sql -> sql.contains("from personal_value")).hasSizeLessThan(26);
+    assertThat(sent).noneMatch(sql -> sql.contains("from personal_value")).hasSizeLessThan(28);
   }
 
   @Test
