@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.candour.domain.criteria.Value;
@@ -28,6 +30,7 @@ final class JournalSerialisers {
     module.addSerializer(EventTime.class, new WriteWhen());
     module.addDeserializer(EventTime.class, new ReadWhen());
     module.addDeserializer(Value.Personal.class, new ReadPersonal());
+    module.addDeserializer(Instant.class, new ReadInstant());
     return module;
   }
 
@@ -46,7 +49,18 @@ final class JournalSerialisers {
       String text = from.getText();
       return text.indexOf('T') < 0
           ? new OnDate(LocalDate.parse(text))
-          : new AtInstant(Instant.parse(text));
+          : new AtInstant(InstantParser.parse(text));
+    }
+  }
+
+  private static final class ReadInstant extends JsonDeserializer<Instant> {
+    @Override
+    public Instant deserialize(JsonParser from, DeserializationContext context) throws IOException {
+      try {
+        return InstantParser.parse(from.getText());
+      } catch (DateTimeException invalid) {
+        throw JsonMappingException.from(from, "not an instant", invalid);
+      }
     }
   }
 
