@@ -5,10 +5,12 @@ import static org.candour.application.imports.ImportRow.quote;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -40,8 +42,13 @@ final class HistoryCells {
    * What is the same for every row of a sheet.
    *
    * @param orders the orders of day and month that the sheet's dates show
+   * @param shortNames the results of {@link #byShortName} so far, because most rows repeat a text
    */
-  record Context(List<ImportColumn> columns, CellDateParser dates, Set<Order> orders) {
+  record Context(
+      List<ImportColumn> columns,
+      CellDateParser dates,
+      Set<Order> orders,
+      Map<List<String>, String> shortNames) {
     private static final List<String> DATES =
         List.of(
             HistoryColumns.RECEIVED,
@@ -54,6 +61,10 @@ final class HistoryCells {
             HistoryColumns.DONE,
             HistoryColumns.CHECKED);
 
+    Context(List<ImportColumn> columns, CellDateParser dates) {
+      this(columns, dates, Set.of(), new HashMap<>());
+    }
+
     Context forSheet(List<ImportRow> rows) {
       return new Context(
           columns,
@@ -61,7 +72,8 @@ final class HistoryCells {
           rows.stream()
               .flatMap(
                   row -> DATES.stream().map(column -> CellDateParser.order(dateText(row, column))))
-              .collect(Collectors.toSet()));
+              .collect(Collectors.toSet()),
+          shortNames);
     }
 
     ImportColumn column(String id) {
@@ -168,6 +180,12 @@ final class HistoryCells {
    * words; otherwise empty.
    */
   String byShortName(String column, String text) {
+    return context
+        .shortNames()
+        .computeIfAbsent(List.of(column, text), key -> findByShortName(column, text));
+  }
+
+  private String findByShortName(String column, String text) {
     String words = " " + ImportColumn.normaliseValue(text) + " ";
     List<ImportOption> found =
         context.column(column).values().stream()

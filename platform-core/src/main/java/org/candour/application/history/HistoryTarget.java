@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.candour.application.imports.CellDateParser;
 import org.candour.application.imports.ImportColumn;
@@ -31,15 +32,15 @@ record HistoryTarget(
   static final String BY_COLOUR = "status-by-colour";
   static final String SPLIT_LINES = "action-per-line";
   private static final int MAX_ROWS = 5_000;
+  private static final Pattern LEADING_ZEROS = Pattern.compile("\\b0+(?=\\d)");
   private static final Pattern LETTER_AND_DIGIT =
       Pattern.compile("(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
 
   /** Returns a reference in a form that ignores case, spacing, punctuation and leading zeros. */
   static String key(String reference) {
-    return LETTER_AND_DIGIT
-        .matcher(ImportColumn.normaliseValue(reference))
-        .replaceAll(" ")
-        .replaceAll("\\b0+(?=\\d)", "");
+    String spaced =
+        LETTER_AND_DIGIT.matcher(ImportColumn.normaliseValue(reference)).replaceAll(" ");
+    return LEADING_ZEROS.matcher(spaced).replaceAll("");
   }
 
   @Override
@@ -83,25 +84,32 @@ record HistoryTarget(
 
   @Override
   public RowParser<HistoryChange> parser(Set<String> options) {
-    PastReviewParser reviews = new PastReviewParser(this);
+    // Each parser indexes the whole history, so only the one that is needed is created.
+    if (contents == HistoryContents.REVIEWS) {
+      return parser(options, new PastReviewParser(this)::parse, () -> {});
+    }
     PastItemParser items = new PastItemParser(this, options);
+    return parser(options, items::parse, items::startSheet);
+  }
+
+  private RowParser<HistoryChange> parser(
+      Set<String> options,
+      Function<HistoryCells, Optional<HistoryChange>> parser,
+      Runnable onNewSheet) {
     return new RowParser<>() {
       private HistoryCells.Context context =
           new HistoryCells.Context(
-              columns(),
-              new CellDateParser(LondonTime.dayOf(now), options.contains(MONTH_FIRST)),
-              Set.of());
+              columns(), new CellDateParser(LondonTime.dayOf(now), options.contains(MONTH_FIRST)));
 
       @Override
       public void startSheet(List<ImportRow> rows) {
         context = context.forSheet(rows);
-        items.startSheet();
+        onNewSheet.run();
       }
 
       @Override
       public Optional<HistoryChange> parse(ImportRow row) {
-        HistoryCells cells = new HistoryCells(row, context);
-        return contents == HistoryContents.REVIEWS ? reviews.parse(cells) : items.parse(cells);
+        return parser.apply(new HistoryCells(row, context));
       }
 
       @Override

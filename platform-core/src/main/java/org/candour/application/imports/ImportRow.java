@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.candour.document.table.Cell;
@@ -19,6 +20,8 @@ import org.candour.domain.form.TextInput;
 public final class ImportRow {
   /** What people type in a cell that has no value. */
   private static final Set<String> DASHES = Set.of("-", "–", "—", "--");
+
+  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
 
   private static final int EXCERPT_LENGTH = 60;
 
@@ -69,6 +72,9 @@ public final class ImportRow {
   /** Returns the displayed text. Where columns are combined, later ones follow their headings. */
   public String text(String column) {
     List<Integer> positions = layout.positionsOf(column);
+    if (positions.size() < 2) {
+      return positions.isEmpty() ? "" : text(row.cell(positions.get(0)));
+    }
     return positions.stream()
         .filter(position -> !text(row.cell(position)).isEmpty())
         .map(
@@ -110,7 +116,7 @@ public final class ImportRow {
   }
 
   static String oneLine(String text) {
-    return text.replaceAll("[\\s\\p{Z}]+", " ");
+    return SPACES.matcher(text).replaceAll(" ");
   }
 
   /** Returns the id of the value that the text in a column with fixed values maps to. */
