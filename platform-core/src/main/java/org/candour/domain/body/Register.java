@@ -20,11 +20,21 @@ public record Register(List<Agency> agencies, List<Post> posts) {
   }
 
   public Optional<Agency> agency(String id) {
-    return agencies.stream().filter(agency -> agency.id().equals(id)).findFirst();
+    for (Agency agency : agencies) {
+      if (agency.id().equals(id)) {
+        return Optional.of(agency);
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<Post> post(String id) {
-    return posts.stream().filter(post -> post.id().equals(id)).findFirst();
+    for (Post post : posts) {
+      if (post.id().equals(id)) {
+        return Optional.of(post);
+      }
+    }
+    return Optional.empty();
   }
 
   public String agencyName(String id) {

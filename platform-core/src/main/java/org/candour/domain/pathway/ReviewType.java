@@ -224,10 +224,7 @@ public record ReviewType(
 
   /** Returns the step that appoints the review's own reviewer, if it has one. */
   public Optional<Step.Obligation> appointingStep() {
-    return steps.stream()
-        .filter(step -> step instanceof Step.Obligation duty && duty.appoints().isPresent())
-        .map(Step.Obligation.class::cast)
-        .findFirst();
+    return StepList.of(steps).appointingStep();
   }
 
   /** Returns a step's email settings, or the defaults. */

@@ -3,6 +3,7 @@ package org.candour.domain.pathway;
 import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.Set;
+import java.util.Spliterator;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -22,7 +24,8 @@ import java.util.function.Supplier;
  * steps thousands of times.
  */
 final class StepList extends AbstractList<Step> implements RandomAccess {
-  private final List<Step> steps;
+  private final Step[] steps;
+  private final Optional<Step.Obligation> appointingStep;
   private final Map<String, Step> byId = new LinkedHashMap<>();
   private final Map<String, Set<String>> from = new ConcurrentHashMap<>();
   private final Map<String, List<Step>> ahead = new HashMap<>();
@@ -35,8 +38,13 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
   private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
   private StepList(List<Step> steps) {
-    this.steps = List.copyOf(steps);
-    this.steps.forEach(this::index);
+    this.steps = steps.toArray(Step[]::new);
+    steps.forEach(this::index);
+    this.appointingStep =
+        steps.stream()
+            .filter(step -> step instanceof Step.Obligation duty && duty.appoints().isPresent())
+            .map(Step.Obligation.class::cast)
+            .findFirst();
   }
 
   private void index(Step step) {
@@ -84,12 +92,21 @@ final class StepList extends AbstractList<Step> implements RandomAccess {
 
   @Override
   public Step get(int index) {
-    return steps.get(index);
+    return steps[index];
   }
 
   @Override
   public int size() {
-    return steps.size();
+    return steps.length;
+  }
+
+  @Override
+  public Spliterator<Step> spliterator() {
+    return Arrays.spliterator(steps);
+  }
+
+  Optional<Step.Obligation> appointingStep() {
+    return appointingStep;
   }
 
   Optional<Step> byId(String id) {

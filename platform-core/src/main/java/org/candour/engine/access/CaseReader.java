@@ -1,6 +1,8 @@
 package org.candour.engine.access;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,7 +37,9 @@ final class CaseReader {
   private final Authority authority;
   private final boolean audits;
   private final Set<String> reviews;
+  private final Map<String, Boolean> reviewerOf = new HashMap<>();
   private @Nullable Set<Long> sharedDocuments;
+  private @Nullable Boolean handlesContacts;
 
   CaseReader(CaseFile caseFile, Assessment assessment, PersonId person) {
     this(caseFile, assessment, person, Optional.empty());
@@ -78,7 +82,10 @@ final class CaseReader {
   }
 
   boolean handlesContacts() {
-    return contactHandlers().includes(person);
+    if (handlesContacts == null) {
+      handlesContacts = contactHandlers().includes(person);
+    }
+    return handlesContacts;
   }
 
   private ContactHandlers contactHandlers() {
@@ -244,10 +251,13 @@ final class CaseReader {
   /** Whether they are the reviewer, who must not read rival quotes or what the review costs. */
   boolean isReviewer(String review) {
     return !audits
-        && assessment
-            .review(review)
-            .filter(found -> new ReviewRoles(caseFile, found).isReviewer(person, authority))
-            .isPresent();
+        && reviewerOf.computeIfAbsent(
+            review,
+            id ->
+                assessment
+                    .review(id)
+                    .filter(found -> new ReviewRoles(caseFile, found).isReviewer(person, authority))
+                    .isPresent());
   }
 
   /** Whether the step that appoints the reviewer has come to them. */

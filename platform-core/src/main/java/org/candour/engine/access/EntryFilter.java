@@ -113,8 +113,9 @@ final class EntryFilter {
 
   private Disclosure disclosure(List<JournalEntry> journal, int index) {
     JournalEvent event = journal.get(index).what();
-    boolean reads = reader.reads(reviewOf(event));
-    if (isAboutCosts(event) && reader.isReviewer(reviewOf(event))) {
+    String review = reviewOf(event);
+    boolean reads = reader.reads(review);
+    if (reader.isReviewer(review) && isAboutCosts(event)) {
       return Disclosure.REDACTED;
     }
     return switch (Audiences.of(event)) {

@@ -315,10 +315,14 @@ public final class ReviewJournalIndex {
 
   /** Returns a step's latest planned date. */
   Optional<Planned> planned(String step) {
-    return of(step).stream()
-        .filter(k -> !isCalledOff(k))
-        .flatMap(k -> plan(k).stream())
-        .reduce((a, b) -> b);
+    Optional<Planned> latest = Optional.empty();
+    for (KnownEntry known : of(step)) {
+      Optional<Planned> plan = plan(known);
+      if (plan.isPresent() && !isCalledOff(known)) {
+        latest = plan;
+      }
+    }
+    return latest;
   }
 
   /** Returns the entry that first put a step on the agenda of a meeting that is not cancelled. */

@@ -71,7 +71,11 @@ public record ReviewStatus(
   public ReviewStatus owedBy(OwnerVacancyCheck vacancies) {
     return with(
         steps.stream()
-            .map(s -> s.withDeadlines(s.due().stream().map(d -> d.owedBy(vacancies)).toList()))
+            .map(
+                s ->
+                    s.due().isEmpty()
+                        ? s
+                        : s.withDeadlines(s.due().stream().map(d -> d.owedBy(vacancies)).toList()))
             .toList());
   }
 

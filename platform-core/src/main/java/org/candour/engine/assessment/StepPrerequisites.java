@@ -43,13 +43,16 @@ public final class StepPrerequisites {
 
   private PrerequisiteState read(Step step) {
     List<After> afters = step.guard().after();
-    List<PrerequisiteState> ways = afters.stream().map(this::through).toList();
-    boolean closed = !ways.isEmpty() && ways.stream().allMatch(PrerequisiteState::closed);
     List<List<StepStatus>> first = new ArrayList<>();
-    for (int i = 0; i < ways.size(); i++) {
-      closed |= ways.get(i).closed() && !afters.get(i).outcomes().isEmpty();
-      first.addAll(ways.get(i).first());
+    boolean closed = false;
+    boolean allClosed = !afters.isEmpty();
+    for (After after : afters) {
+      PrerequisiteState way = through(after);
+      closed |= way.closed() && !after.outcomes().isEmpty();
+      allClosed &= way.closed();
+      first.addAll(way.first());
     }
+    closed |= allClosed;
     if (!step.guard().either().isEmpty()) {
       PrerequisiteState way = either(step.guard().either());
       closed |= way.closed();

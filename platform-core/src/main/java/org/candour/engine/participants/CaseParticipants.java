@@ -111,17 +111,18 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   }
 
   private Stream<Involvement> of(ReviewStatus review, Framework framework) {
+    List<JournalEvent> events = entries(review);
     Stream<Involvement> referred =
         Stream.of(review.agency())
             .filter(framework::knowsAgency)
             .map(a -> agency(a, "referred the case", InvolvementKind.REFERRAL, review, framework));
     Stream<Involvement> named =
-        record(review, AgenciesNamed.class)
+        ofKind(events, AgenciesNamed.class)
             .flatMap(agenciesNamed -> agenciesNamed.agencies().stream().sorted())
             .map(
                 a -> agency(a, "is involved in the case", InvolvementKind.NAME, review, framework));
     Stream<Involvement> sits =
-        record(review, SittingPlanned.class)
+        ofKind(events, SittingPlanned.class)
             .map(sittingPlanned -> new Owner.OfBody(sittingPlanned.body(), sittingPlanned.body()))
             .map(
                 ofBody ->
@@ -148,9 +149,9 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
             named,
             sits,
             reviewer,
-            chairs(review, framework),
+            chairs(review, events, framework),
             commenters(review, framework),
-            owners(review, framework),
+            owners(review, events, framework),
             keepers(review, framework))
         .flatMap(Function.identity());
   }
@@ -182,9 +183,10 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                     framework));
   }
 
-  private Stream<Involvement> chairs(ReviewStatus review, Framework framework) {
+  private Stream<Involvement> chairs(
+      ReviewStatus review, List<JournalEvent> events, Framework framework) {
     return new CaseChairs(review, framework, whole.facts(), LondonTime.dayOf(whole.about()))
-        .posts(entries(review).toList())
+        .posts(events)
         .map(post -> new Owner.HolderOf(post, framework.register().postName(post)))
         .map(
             post ->
@@ -224,21 +226,24 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     return new Involvement(owner, why, by, review, framework);
   }
 
-  private <H extends JournalEvent> Stream<H> record(ReviewStatus review, Class<H> kind) {
-    return entries(review).filter(kind::isInstance).map(kind::cast);
+  private static <H extends JournalEvent> Stream<H> ofKind(
+      List<JournalEvent> events, Class<H> kind) {
+    return events.stream().filter(kind::isInstance).map(kind::cast);
   }
 
-  private Stream<JournalEvent> entries(ReviewStatus review) {
+  private List<JournalEvent> entries(ReviewStatus review) {
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
         .filter(KnownEntry::isActive)
         .map(KnownEntry::what)
-        .filter(event -> ReviewJournalIndex.reviewOf(event).equals(Optional.of(review.review())));
+        .filter(event -> ReviewJournalIndex.reviewOf(event).equals(Optional.of(review.review())))
+        .toList();
   }
 
   /** Returns the participants by step ownership, extension rights and escalation. */
-  private Stream<Involvement> owners(ReviewStatus review, Framework framework) {
+  private Stream<Involvement> owners(
+      ReviewStatus review, List<JournalEvent> events, Framework framework) {
     Set<String> taken =
-        entries(review)
+        events.stream()
             .flatMap(event -> ReviewStepKey.from(event).stream())
             .map(ReviewStepKey::step)
             .collect(Collectors.toSet());

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
@@ -26,32 +27,37 @@ public record KnownEntry(
    * then.
    */
   public static List<KnownEntry> upTo(Instant knownAt, List<JournalEntry> journal) {
-    List<KnownEntry> known = new ArrayList<>();
-    Map<Long, Integer> at = new HashMap<>();
+    List<KnownEntry> known = new ArrayList<>(journal.size());
     for (JournalEntry entry : journal) {
       if (entry.metadata().recorded().isAfter(knownAt)) {
         break;
       }
-      at.put(entry.place(), known.size());
-      known.add(new KnownEntry(entry, entry.what(), entry.metadata().happened(), false, false));
+      KnownEntry next =
+          new KnownEntry(entry, entry.what(), entry.metadata().happened(), false, false);
+      known.add(next);
       if (entry.what() instanceof Corrected correction && entry.effective()) {
-        Integer index = at.get(correction.place());
-        if (index != null) {
-          known.set(index, known.get(index).corrected(correction));
-          confirmedBy(known.get(index))
-              .filter(confirmedPlace -> known.get(index).withdrawn())
-              .map(at::get)
-              .ifPresent(
-                  confirmedIndex ->
-                      known.set(confirmedIndex, known.get(confirmedIndex).confirmed(false)));
-        }
-      } else {
-        confirmedBy(known.get(known.size() - 1))
-            .map(at::get)
-            .ifPresent(index -> known.set(index, known.get(index).confirmed(true)));
+        replace(known, correction.place(), earlier -> earlier.corrected(correction))
+            .filter(KnownEntry::withdrawn)
+            .flatMap(KnownEntry::confirmedBy)
+            .ifPresent(place -> replace(known, place, earlier -> earlier.confirmed(false)));
+      } else if (entry.what() instanceof RecordAnswered) {
+        confirmedBy(next)
+            .ifPresent(place -> replace(known, place, earlier -> earlier.confirmed(true)));
       }
     }
     return known;
+  }
+
+  /** Changes and returns an entry, which a filtered journal may lack. */
+  private static Optional<KnownEntry> replace(
+      List<KnownEntry> known, long place, UnaryOperator<KnownEntry> change) {
+    for (int index = known.size() - 1; index >= 0; index--) {
+      if (known.get(index).place() == place) {
+        known.set(index, change.apply(known.get(index)));
+        return Optional.of(known.get(index));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the sequence number of the entry that this one confirms, if any. */
