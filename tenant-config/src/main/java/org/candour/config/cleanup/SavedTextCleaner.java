@@ -24,7 +24,7 @@ public final class SavedTextCleaner {
   public static Optional<String> of(byte[] saved, ErrorCollector errors) {
     return new CharsetDetectingDecoder(saved)
         .decode(errors)
-        .map(text -> FENCE.matcher(text).replaceAll(""))
+        .map(text -> text.contains("```") ? FENCE.matcher(text).replaceAll("") : text)
         .map(text -> UNQUOTED.matcher(text).find() ? text : QUOTED.matcher(text).replaceAll(""))
         .map(text -> MojibakeRepair.repair(text, errors))
         .map(StructuralCharacterNormaliser::normalise)

@@ -74,8 +74,11 @@ final class StructuralCharacterNormaliser {
   /** Skips the pattern for printable ASCII, because a node reads every framework as it starts. */
   private static boolean hasSpecialCharacter(String text) {
     for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
-        return ANY.matcher(text).find(i);
+      char next = text.charAt(i);
+      if (next != '\n'
+          && (next < ' ' || next > '~')
+          && ANY.matcher(String.valueOf(next)).matches()) {
+        return true;
       }
     }
     return false;
