@@ -11,6 +11,7 @@ import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
 import org.candour.http.DemoSignIns;
 import org.candour.web.sandbox.note.SandboxBanner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renders templates with the shared Velocity engine. A page is rendered in full before any of it is
@@ -18,6 +19,7 @@ import org.candour.web.sandbox.note.SandboxBanner;
  */
 @ApplicationScoped
 public class TemplateRenderer {
+  private static final int USUAL_LENGTH = 32_000;
   private static final String ROOT = "pages/";
 
   private final VelocityEngine engine = new VelocityEngine(settings());
@@ -36,13 +38,27 @@ public class TemplateRenderer {
 
   /** Renders a template to a string. Strict mode makes an unresolved reference an error. */
   public String render(String template, Map<String, ?> model) {
-    StringWriter out = new StringWriter();
+    StringWriter out = new StringWriter(USUAL_LENGTH);
     Map<String, Object> all = new HashMap<>(model);
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
     all.putIfAbsent("demo", demo);
-    engine.getTemplate(ROOT + template).merge(new VelocityContext(all), out);
+    engine.getTemplate(ROOT + template).merge(new Variables(all), out);
     return out.toString();
+  }
+
+  /** Does not intern a variable's name on every assignment, as Velocity would. */
+  private static final class Variables extends VelocityContext {
+    private static final long serialVersionUID = 1;
+
+    Variables(Map<String, Object> model) {
+      super(model);
+    }
+
+    @Override
+    public @Nullable Object put(String name, @Nullable Object value) {
+      return internalPut(name, value);
+    }
   }
 
   public static Properties settings() {

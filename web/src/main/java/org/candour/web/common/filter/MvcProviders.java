@@ -45,7 +45,7 @@ public class MvcProviders implements Feature {
      */
     private static void reuseCdiContainer() {
       ClassLoader application = Thread.currentThread().getContextClassLoader();
-      CDI<Object> container = CDI.current();
+      CDI<Object> container = new ApplicationCdi();
       CDIProvider server =
           ServiceLoader.load(CDIProvider.class, CDI.class.getClassLoader())
               .findFirst()
