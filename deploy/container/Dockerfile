@@ -30,4 +30,4 @@ USER 10001:10001
 VOLUME /var/lib/candour
 EXPOSE 8080
 # LibreOffice leaves orphaned processes, which Java would not reap as process 1.
-ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=512m", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/candour/dist/candour.jar"]
+ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=512m", "-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=100", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/candour/dist/candour.jar"]

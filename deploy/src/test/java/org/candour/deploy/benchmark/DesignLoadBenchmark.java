@@ -2,6 +2,7 @@ package org.candour.deploy.benchmark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,6 +94,12 @@ class DesignLoadBenchmark {
     opened.addAll(
         service.query(references + "<> 'open' limit " + open.size() / 4).lines().toList());
     DemoSignInClient door = service.running().door();
+    // without a thread pool, whose hand-overs would take CPU time from the service
+    HttpClient http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .executor(Runnable::run)
+            .build();
     List<SimulatedPageUser> all = new ArrayList<>();
     try (CloseableStore store = service.running().openStore()) {
       Duration day = Duration.ofDays(1);
@@ -107,7 +114,7 @@ class DesignLoadBenchmark {
             sessions.begin(PartnershipCopier.person(name, copy), Optional.empty()).value();
         all.add(
             new SimulatedPageUser(
-                PageClient.of(door, session),
+                PageClient.of(door, session).using(http),
                 PartnershipCopier.partnership(copy),
                 unit ? opened : List.of(),
                 unit ? open : List.of(),

@@ -159,6 +159,9 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
                 "-XX:+UseParallelGC",
                 "-XX:+UseTransparentHugePages",
                 "-XX:MetaspaceSize=512m",
+                "-XX:MaxInlineLevel=9",
+                "-XX:InlineSmallCode=1000",
+                "-XX:FreqInlineSize=100",
                 "-Xlog:gc:file=" + gcLog));
     try {
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -41,6 +41,10 @@ record PageClient(HttpClient http, URI service, String cookies, String formToken
         door.formToken());
   }
 
+  PageClient using(HttpClient other) {
+    return new PageClient(other, service, cookies, formToken);
+  }
+
   private HttpRequest.Builder request(String path) {
     return HttpRequest.newBuilder(service.resolve(path)).header("Cookie", cookies);
   }
