@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class YamlEditTest {
@@ -28,6 +29,7 @@ class YamlEditTest {
       """;
 
   @Test
+  @Tag("long")
   void editingABundledFrameworkChangesOnlyThatPart() {
     Map<String, Integer> counts = YamlEditRoundTrip.run(211);
     assertTrue(counts.keySet().stream().noneMatch(key -> key.endsWith("NOT")), counts::toString);

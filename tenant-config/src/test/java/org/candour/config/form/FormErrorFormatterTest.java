@@ -12,6 +12,7 @@ import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.error.FrameworkError;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Validation messages for a user who never sees the YAML")
@@ -25,6 +26,7 @@ class FormErrorFormatterTest {
    * reference.
    */
   @Test
+  @Tag("long")
   void names_no_id_whatever_is_broken() {
     int every = Integer.getInteger("candour.every", 400);
     Map<String, String> coded = new TreeMap<>();

@@ -16,6 +16,7 @@ import org.candour.config.edit.YamlEdits;
 import org.candour.config.edit.YamlLayout;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -36,6 +37,7 @@ class BundledUpdatesTest {
 
   @ParameterizedTest
   @MethodSource("earlierVersions")
+  @Tag("long")
   void adds_every_bundled_change_to_those_of_the_partnership(PartnershipId partnership, int since) {
     YamlEdit rename = new YamlEdit.Put("name", "Our Own Partnership");
     PolicyText own = bundled(partnership, since, rename);

@@ -30,6 +30,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -70,6 +71,7 @@ class PolicySectionPageFactoryTest {
 
   @ParameterizedTest
   @MethodSource("drafts")
+  @Tag("long")
   void every_chapter_and_the_form_of_every_sentence_has_a_page(OpenDraft draft) {
     Set<String> done = new HashSet<>();
     List<String> looks = new ArrayList<>();
