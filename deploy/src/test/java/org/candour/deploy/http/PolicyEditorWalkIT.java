@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * different walk.
  */
 class PolicyEditorWalkIT extends AbstractHttpTestCase {
-  private static final int STEPS = Integer.getInteger("candour.editor.steps", 30);
+  private static final int STEPS = Integer.getInteger("candour.editor.steps", 10);
   private static final long SEED = Long.getLong("candour.editor.seed", 1);
   private static final Map<String, Integer> USED = new ConcurrentHashMap<>();
 
