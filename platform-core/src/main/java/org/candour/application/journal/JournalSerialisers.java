@@ -19,8 +19,7 @@ import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
 
 /**
- * Custom Jackson serialisation for two types: a time is written as text and a personal value as its
- * commitment.
+ * Custom Jackson serialisation: a time is written as text and a personal value as its commitment.
  */
 final class JournalSerialisers {
   private JournalSerialisers() {}

@@ -19,12 +19,13 @@ import org.candour.persistence.jpa.OptionalKeyColumns;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 /**
- * Fetches one page of deadline rows in a single statement.
+ * Fetches one page of deadline rows.
  *
  * <p>The index is forced for ordering so that only the rows up to the end of the page are read. A
  * plan that sorts all rows would slow down with every case, and MySQL 8.4 chooses one if the index
- * is also forced for the search. Each owner is queried separately from its own index range, because
- * an IN list would be sorted in full. Access is checked per row by the case's key.
+ * is also forced for the search. Unless they have few rows, each owner is queried separately from
+ * its own index range, because an IN list would be sorted in full. Access is checked per row by the
+ * case's key.
  */
 record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
   /** Matches recurring duties outside any case, which all users may see. */
