@@ -14,6 +14,7 @@ import org.candour.application.imports.TableImport;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
+import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.history.HistoryRepository;
@@ -22,10 +23,18 @@ import org.candour.document.table.TableFile;
 import org.candour.domain.journal.HistoryEvent;
 import org.candour.domain.rule.Reason;
 
-/** Imports one file of history in one transaction. It creates no case, task or email. */
+/**
+ * Imports one file of history in one transaction. It creates no case, task or email.
+ *
+ * @param version the history's version when the target was read
+ */
 record HistoryImport(
-    CommandRunner runner, QueryRunner queries, TenantUser user, HistoryTarget target)
+    CommandRunner runner, QueryRunner queries, TenantUser user, HistoryTarget target, long version)
     implements TableImport {
+  /** Returns a number that rises with each change to the history, since each is journalled. */
+  static long version(PartnershipData.Journal journal) {
+    return journal.entries().stream().filter(entry -> entry.what() instanceof HistoryEvent).count();
+  }
 
   @Override
   public ImportPreview<HistoryChange> preview(TableFile file, ImportChoices choices) {
@@ -57,13 +66,13 @@ record HistoryImport(
 
   private void save(CommandContext context, List<HistoryChange> changes) {
     List<PastReview> reviews = HistoryChange.reviews(changes);
+    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
     HistoryService.append(
         context,
-        PartnershipJournal.of(context.request()).journal(),
+        journal,
         new HistoryEvent.HistoryImported(
             reviews.stream().map(PastReview::id).toList(), changes.size()));
-    HistoryRepository repository = context.tx().repository(HistoryRepository.class);
-    if (!repository.all(context.partnership()).equals(target.stored())) {
+    if (version(journal) != version) {
       throw new RollbackException(
           new Outcome.Refused<>(
               List.of(
@@ -72,7 +81,7 @@ record HistoryImport(
                           "The history changed while this file was being read, so nothing was saved.")
                       .withRemedy("Check the preview, then save again."))));
     }
-    repository.save(context.partnership(), reviews);
+    context.tx().repository(HistoryRepository.class).save(context.partnership(), reviews);
   }
 
   private ImportService imports() {

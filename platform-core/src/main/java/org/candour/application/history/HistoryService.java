@@ -46,8 +46,13 @@ public record HistoryService(CommandRunner runner, QueryRunner queries) {
             Optional.of(request)
                 .filter(allowed -> allowed.caller().inBusinessUnit())
                 .map(
-                    allowed ->
-                        new HistoryImport(runner, queries, user, target(request, contents))));
+                    allowed -> {
+                      // before the history, so that a change in between is detected
+                      long version =
+                          HistoryImport.version(PartnershipJournal.of(request).journal());
+                      return new HistoryImport(
+                          runner, queries, user, target(request, contents), version);
+                    }));
   }
 
   private static HistoryTarget target(RequestContext request, HistoryContents contents) {

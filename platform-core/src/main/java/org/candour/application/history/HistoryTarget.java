@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.candour.application.imports.CellDateParser;
 import org.candour.application.imports.ImportColumn;
 import org.candour.application.imports.ImportOption;
@@ -32,15 +31,33 @@ record HistoryTarget(
   static final String BY_COLOUR = "status-by-colour";
   static final String SPLIT_LINES = "action-per-line";
   private static final int MAX_ROWS = 5_000;
-  private static final Pattern LEADING_ZEROS = Pattern.compile("\\b0+(?=\\d)");
-  private static final Pattern LETTER_AND_DIGIT =
-      Pattern.compile("(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
 
   /** Returns a reference in a form that ignores case, spacing, punctuation and leading zeros. */
   static String key(String reference) {
-    String spaced =
-        LETTER_AND_DIGIT.matcher(ImportColumn.normaliseValue(reference)).replaceAll(" ");
-    return LEADING_ZEROS.matcher(spaced).replaceAll("");
+    String words = ImportColumn.normaliseValue(reference);
+    StringBuilder key = new StringBuilder(words.length());
+    int last = ' ';
+    for (int i = 0; i < words.length(); i = words.offsetByCodePoints(i, 1)) {
+      int c = words.codePointAt(i);
+      if (isDigit(c) ? Character.isLetter(last) : isDigit(last) && Character.isLetter(c)) {
+        key.append(' ');
+        last = ' ';
+      }
+      boolean leadingZero =
+          c == '0'
+              && !Character.isDigit(last)
+              && i + 1 < words.length()
+              && isDigit(words.charAt(i + 1));
+      if (!leadingZero) {
+        key.appendCodePoint(c);
+        last = c;
+      }
+    }
+    return key.toString();
+  }
+
+  private static boolean isDigit(int c) {
+    return c >= '0' && c <= '9';
   }
 
   @Override

@@ -23,7 +23,6 @@ public record ImportColumn(
     List<ImportOption> values) {
   private static final int MAX_HEADING_LENGTH = 300;
   private static final Pattern PARENTHESES = Pattern.compile("(?<=\\S)\\s*\\([^)]*\\)");
-  private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
 
   public ImportColumn {
     aliases = List.copyOf(aliases);
@@ -63,9 +62,27 @@ public record ImportColumn(
 
   /** Returns a text in lower case, with single spaces in place of punctuation. */
   public static String normaliseValue(String text) {
-    return PUNCTUATION
-        .matcher(Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.UK))
-        .replaceAll(" ")
-        .strip();
+    // Not a regular expression: an import calls this for every cell and every stored reference.
+    String lower = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.UK);
+    StringBuilder words = new StringBuilder(lower.length());
+    boolean inWord = false;
+    for (int i = 0; i < lower.length(); i = lower.offsetByCodePoints(i, 1)) {
+      int c = lower.codePointAt(i);
+      boolean kept = isLetterOrNumber(c);
+      if (kept) {
+        if (!inWord && !words.isEmpty()) {
+          words.append(' ');
+        }
+        words.appendCodePoint(c);
+      }
+      inWord = kept;
+    }
+    return words.toString();
+  }
+
+  private static boolean isLetterOrNumber(int c) {
+    return Character.isLetterOrDigit(c)
+        || Character.getType(c) == Character.LETTER_NUMBER
+        || Character.getType(c) == Character.OTHER_NUMBER;
   }
 }

@@ -37,6 +37,7 @@ import org.candour.application.imports.ImportPreview;
 import org.candour.application.imports.ImportPreview.RowMessage;
 import org.candour.application.imports.ImportResult;
 import org.candour.application.imports.ImportSource;
+import org.candour.application.imports.TableImport;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.ReferenceDataCache;
@@ -127,6 +128,19 @@ class HistoryImportTest {
             panel.db().store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
         .read(panel.who(person), request -> new ReviewSummaryQuery(request).read())
         .orElseThrow();
+  }
+
+  @Test
+  void saves_nothing_if_the_history_changed_after_it_was_read() throws Exception {
+    TableFile file = csv("Ref,Type,Referred\nRR 03/24,rapid,1/4/2024\n");
+    TableImport late = history().importer(panel.who("manager"), REVIEWS).orElseThrow();
+    assertThat(save(REVIEWS, file, Map.of()).saved()).isTrue();
+
+    assertThat(late.confirm(file, new ImportChoices(Map.of(), Map.of(), Set.of())))
+        .isInstanceOf(Outcome.Refused.class)
+        .asString()
+        .contains("The history changed");
+    assertThat(rowsIn("past_review")).isEqualTo(3);
   }
 
   @Test
