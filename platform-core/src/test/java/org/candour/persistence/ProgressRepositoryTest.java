@@ -114,10 +114,10 @@ class ProgressRepositoryTest {
     fill(db, id);
 
     List<ReviewItem> reviews = ask(db, progress -> progress.ofCases(db.here(), OWNER, List.of(id)));
-    List<OpenTaskItem> tasks = ask(db, progress -> progress.tasksOf(db.here(), List.of(id)));
+    List<OpenTaskRow> tasks = ask(db, progress -> progress.tasksOf(db.here(), List.of(id))).get(id);
 
     assertThat(reviews).extracting(ReviewItem::row).containsExactly(REVIEW);
-    assertThat(tasks).extracting(OpenTaskItem::row).containsExactlyInAnyOrderElementsOf(TASKS);
+    assertThat(tasks).containsExactlyInAnyOrderElementsOf(TASKS);
   }
 
   @Test

@@ -11,11 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.candour.application.figures.CountedRow;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.MeetingRow;
-import org.candour.application.store.progress.OpenTaskItem;
 import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.store.progress.ProgressRepository;
 import org.candour.application.store.summary.SummaryRepository;
@@ -109,20 +107,20 @@ final class WaitingItems {
                     row -> row));
     List<String> cases =
         open.keySet().stream().map(SummaryRepository.ReviewKey::caseId).distinct().toList();
-    return request
-        .tx()
-        .repository(ProgressRepository.class)
-        .tasksOf(request.partnership(), cases)
-        .stream()
-        .sorted(
-            Comparator.comparing((OpenTaskItem task) -> task.row().dueAt().orElse(Instant.MAX))
-                .thenComparing(OpenTaskItem::reference))
+    Map<String, List<OpenTaskRow>> tasks =
+        request.tx().repository(ProgressRepository.class).tasksOf(request.partnership(), cases);
+    record Waiting(ReviewSummary review, OpenTaskRow task) {}
+    return open.values().stream()
         .flatMap(
-            task ->
-                Stream.ofNullable(
-                        open.get(
-                            new SummaryRepository.ReviewKey(task.caseId(), task.row().review())))
-                    .flatMap(row -> decision(row, task.row()).stream()))
+            review ->
+                tasks.getOrDefault(review.subject(), List.of()).stream()
+                    .filter(task -> task.review().equals(review.review()))
+                    .map(task -> new Waiting(review, task)))
+        .sorted(
+            Comparator.comparing((Waiting item) -> item.task().dueAt().orElse(Instant.MAX))
+                .thenComparing(item -> item.review().reference())
+                .thenComparing(item -> item.task().review()))
+        .flatMap(item -> decision(item.review(), item.task()).stream())
         .toList();
   }
 

@@ -13,7 +13,6 @@ import org.candour.application.request.StoredCase;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.progress.CaseProgress;
-import org.candour.application.store.progress.OpenTaskItem;
 import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.store.progress.ProgressRepository;
 import org.candour.application.store.progress.ReviewItem;
@@ -68,7 +67,7 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
                 .map(ReviewItem::inCase)
                 .distinct()
                 .toList());
-    List<OpenTaskItem> tasks =
+    Map<String, List<OpenTaskRow>> tasks =
         repository()
             .tasksOf(
                 request.partnership(),
@@ -82,10 +81,7 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
               caseId,
               new CaseProgress(
                   isReliable(item) ? List.of(item.row()) : List.of(),
-                  tasks.stream()
-                      .filter(task -> task.caseId().equals(caseId))
-                      .map(OpenTaskItem::row)
-                      .toList()));
+                  tasks.getOrDefault(caseId, List.of())));
       progress
           .review(review)
           .ifPresent(row -> reviews.add(new Review(item.inCase(), row, progress.tasksOf(review))));

@@ -299,7 +299,11 @@ public record WorkListQueries(RequestContext request) {
   }
 
   ListRows.Page<ListRows.CaseRow> cases(String text, int page) {
-    PageOfCases rows = request.tx().cases().list(partnership(), to(), byReference(text), page);
+    PageOfCases rows =
+        request
+            .tx()
+            .cases()
+            .list(partnership(), checkedForExclusions(to()), byReference(text), page);
     return new ListRows.Page<>(
         rows(rows.rows(), Map.of()), rows.number(), PageOfCases.SIZE, rows.total());
   }

@@ -1,6 +1,5 @@
 package org.candour.persistence.sql;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import org.candour.application.store.AccessScope;
@@ -62,14 +61,23 @@ record CaseAccessSql(PartnershipId p, AccessScope to) {
     if (to.parties().isEmpty()) {
       return "false";
     }
+    return "(select 1" + partyRows(values) + " and q.case_id = " + column + " limit 1) = 1";
+  }
+
+  /** Returns the condition that the user is a party, as a join. It suits a count of every case. */
+  String isParty(String column, List<Object> values) {
+    return to.parties().isEmpty()
+        ? "false"
+        : column + " in (select q.case_id" + partyRows(values) + ")";
+  }
+
+  private String partyRows(List<Object> values) {
     values.add(p.value());
     values.addAll(new TreeSet<>(to.parties()));
     values.add(to.day());
-    return "(select 1 from case_party q where q.partnership = ? and q.case_id = "
-        + column
-        + " and q.party in ("
-        + String.join(", ", Collections.nCopies(to.parties().size(), "?"))
-        + ") and (q.valid_until is null or q.valid_until >= ?) limit 1) = 1";
+    return " from case_party q where q.partnership = ? and q.party in ("
+        + Sql.placeholders(to.parties())
+        + ") and (q.valid_until is null or q.valid_until >= ?)";
   }
 
   /**

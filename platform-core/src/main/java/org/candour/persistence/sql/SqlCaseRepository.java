@@ -380,7 +380,12 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
               + accessSql.isExcluded("c.id", values)
               + ")";
     } else {
-      text = all + accessSql.and("c.id", values);
+      text =
+          all
+              + " and "
+              + accessSql.notExcluded("c.id", values)
+              + " and "
+              + accessSql.isParty("c.id", values);
     }
     return sql.query(text, row -> row.getLong(1), values).get(0);
   }

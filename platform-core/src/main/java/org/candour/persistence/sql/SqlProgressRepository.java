@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.application.journal.JournalWriter;
@@ -250,20 +251,23 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   @Override
-  public List<OpenTaskItem> tasksOf(PartnershipId partnership, List<String> caseIds) {
+  public Map<String, List<OpenTaskRow>> tasksOf(PartnershipId partnership, List<String> caseIds) {
     if (caseIds.isEmpty()) {
-      return List.of();
+      return Map.of();
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     values.addAll(caseIds);
-    return sql.query(
-        "select r.*, c.reference, c.about from open_task r"
-            + CASE_OF_ROW
-            + " where r.partnership = ? and r.subject in ("
-            + Sql.placeholders(caseIds)
-            + ")",
-        ProgressColumns::taskItem,
-        values);
+    return sql
+        .query(
+            "select * from open_task where partnership = ? and subject in ("
+                + Sql.placeholders(caseIds)
+                + ")",
+            row -> Map.entry(row.getString("subject"), ProgressColumns.task(row)),
+            values)
+        .stream()
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.candour.application.store.progress;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.candour.application.store.AccessScope;
 import org.candour.application.store.CaseFilter;
 import org.candour.application.store.CaseRow;
@@ -49,8 +50,8 @@ public interface ProgressRepository {
   List<ReviewItem> concludedSince(
       PartnershipId partnership, AccessScope scope, LocalDate day, int most);
 
-  /** Returns the open tasks of the given cases, without checking access. */
-  List<OpenTaskItem> tasksOf(PartnershipId partnership, List<String> caseIds);
+  /** Returns the open tasks of the given cases by case id, without checking access. */
+  Map<String, List<OpenTaskRow>> tasksOf(PartnershipId partnership, List<String> caseIds);
 
   /**
    * Returns the tasks without a due date, oldest case first. A decision for a meeting is no one's
