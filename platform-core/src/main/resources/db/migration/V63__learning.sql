@@ -37,8 +37,7 @@ create table survey_link (
   recipient bigint not null,
   expires_at datetime(6) not null,
   primary key (partnership, hash),
-  key survey_link_of_case (partnership, subject),
-  constraint survey_link_case foreign key (partnership, subject) references review_case (partnership, id)
+  key survey_link_of_case (partnership, subject)
 ) engine = InnoDB default character set ascii collate ascii_bin;
 
 -- Who has replied. It has no time, and nothing joins it to the answers.
@@ -48,8 +47,7 @@ create table survey_reply (
   review varchar(80) not null,
   audience varchar(20) not null,
   recipient bigint not null,
-  primary key (partnership, subject, review, audience, recipient),
-  constraint survey_reply_case foreign key (partnership, subject) references review_case (partnership, id)
+  primary key (partnership, subject, review, audience, recipient)
 ) engine = InnoDB default character set ascii collate ascii_bin;
 
 -- One answer to one question, under a random id.
@@ -76,3 +74,10 @@ create trigger survey_reply_no_update before update on survey_reply for each row
 
 create trigger survey_reply_no_delete before delete on survey_reply for each row
   signal sqlstate '45000' set message_text = 'survey_reply is append-only';
+
+-- After the triggers: on Galera, a trigger on a table with a foreign key can crash the server if its parent is being written.
+alter table survey_link
+  add constraint survey_link_case foreign key (partnership, subject) references review_case (partnership, id);
+
+alter table survey_reply
+  add constraint survey_reply_case foreign key (partnership, subject) references review_case (partnership, id);

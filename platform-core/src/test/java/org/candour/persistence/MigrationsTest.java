@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.Test;
 class MigrationsTest {
   private static final int FIRST = 39;
   private static final int FIRST_INVISIBLE = 42;
+  private static final int FIRST_UNRELEASED = 43;
+  private static final Pattern TRIGGER =
+      Pattern.compile("(?i)\\bcreate\\s+trigger\\b[^;]*?\\bon\\s+(\\w+)");
   private static final Pattern WIDENS =
       Pattern.compile("(?i)\\badd\\s+column\\b(?!([^,;(]|\\([^)]*\\))*\\binvisible\\b)");
   private static final Pattern NAME = Pattern.compile("V(\\d+)__.*\\.sql");
@@ -47,11 +51,43 @@ class MigrationsTest {
         "Add a column as invisible, and name it where it is read.");
   }
 
+  /**
+   * Galera does not order a new trigger against writes to its table's parent. MariaDB aborts if it
+   * applies one from another server meanwhile, and the migration is left half applied.
+   */
+  @Test
+  void no_trigger_is_created_on_a_table_that_has_a_foreign_key() throws Exception {
+    StringBuilder history = new StringBuilder();
+    for (Path file : migrationsFrom(1)) {
+      String sql = Files.readString(file);
+      Matcher trigger = TRIGGER.matcher(sql);
+      while (number(file) >= FIRST_UNRELEASED && trigger.find()) {
+        assertFalse(
+            hasForeignKey(history + sql.substring(0, trigger.start()), trigger.group(1)),
+            file.getFileName() + ": add the foreign key after “" + trigger.group() + "”.");
+      }
+      history.append(sql);
+    }
+  }
+
+  private static boolean hasForeignKey(String sql, String table) {
+    return Pattern.compile("(?i)\\btable\\s+" + table + "\\b[^;]*\\breferences\\b")
+        .matcher(sql)
+        .find();
+  }
+
   private static List<Path> migrations() throws IOException, URISyntaxException {
+    return migrationsFrom(FIRST);
+  }
+
+  private static List<Path> migrationsFrom(int first) throws IOException, URISyntaxException {
     Path folder =
         Path.of(Objects.requireNonNull(Schema.class.getResource("/db/migration")).toURI());
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> number(file) >= FIRST).toList();
+      return files
+          .filter(file -> number(file) >= first)
+          .sorted(Comparator.comparingInt(MigrationsTest::number))
+          .toList();
     }
   }
 
