@@ -56,6 +56,7 @@
     <jackson.version>2.22.4</jackson.version>
     <connector-j.version>9.7.0</connector-j.version>
     <hikaricp.version>7.1.0</hikaricp.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <flyway.version>13.12.0</flyway.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <jollyday.version>2.19.0</jollyday.version>
@@ -85,6 +86,7 @@
     <!-- Tests -->
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
     <verapdf.version>1.30.2</verapdf.version>
     <byte-buddy.version>1.17.8</byte-buddy.version>
@@ -212,6 +214,18 @@
         <groupId>com.zaxxer</groupId>
         <artifactId>HikariCP</artifactId>
         <version>${hikaricp.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
+        <exclusions>
+          <!-- annotations only -->
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.flywaydb</groupId>
@@ -473,6 +487,12 @@
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <version>${assertj.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

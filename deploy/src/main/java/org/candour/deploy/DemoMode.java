@@ -3,6 +3,8 @@ package org.candour.deploy;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,8 @@ final class DemoMode {
   static final String ISSUER = "candour-demonstration";
   private static final String NAME = "candour.demonstration";
   private static final String OPERATORS = "candour.service.operators";
+  private static final String CLOCK_OFFSET = NAME + ".clock-offset";
+  private static final long MAX_OFFSET_DAYS = 36_525;
   private static final String CLIENT = "candour.sign-in.client";
   private static final String SECRET = "candour.sign-in.secret";
   private static final List<String> PRODUCTION_SETTINGS =
@@ -52,9 +56,29 @@ final class DemoMode {
               + NAME
               + ", or turn demo mode off.");
     }
+    if (!wanted && settings.find(CLOCK_OFFSET).isPresent()) {
+      throw new StartupException("Only a demo's clock can be moved. Remove " + CLOCK_OFFSET + ".");
+    }
+    Duration clockOffset = clockOffset(settings);
     return wanted
-        ? CompletableFuture.supplyAsync(() -> demoProperties(settings))
+        ? CompletableFuture.supplyAsync(() -> demoProperties(settings, clockOffset))
         : CompletableFuture.completedFuture(productionProperties(settings));
+  }
+
+  private static Duration clockOffset(LauncherSettings settings) throws StartupException {
+    String value = settings.find(CLOCK_OFFSET).orElse("PT0S");
+    String refusal =
+        "%s must be a duration of up to 100 years, such as P14D or -PT6H. It is \"%s\"."
+            .formatted(CLOCK_OFFSET, value);
+    try {
+      Duration offset = Duration.parse(value);
+      if (Math.abs(offset.toDays()) > MAX_OFFSET_DAYS) {
+        throw new StartupException(refusal);
+      }
+      return offset;
+    } catch (DateTimeParseException e) {
+      throw new StartupException(refusal, e);
+    }
   }
 
   private static Map<String, String> productionProperties(LauncherSettings settings)
@@ -70,7 +94,7 @@ final class DemoMode {
               + " mp.jwt.verify.issuer and mp.jwt.verify.publickey.location.");
     }
     requireCompleteOidcSettings(settings);
-    return Map.of(NAME, "false");
+    return Map.of(NAME, "false", CLOCK_OFFSET, Duration.ZERO.toString());
   }
 
   /** Requires the client ID, client secret and public URL once either OIDC credential is set. */
@@ -84,7 +108,8 @@ final class DemoMode {
     }
   }
 
-  private static Map<String, String> demoProperties(LauncherSettings settings) {
+  private static Map<String, String> demoProperties(
+      LauncherSettings settings, Duration clockOffset) {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
       generator.initialize(2048);
@@ -93,6 +118,8 @@ final class DemoMode {
       return Map.of(
           NAME,
           "true",
+          CLOCK_OFFSET,
+          clockOffset.toString(),
           NAME + ".signing-key",
           base64.encodeToString(pair.getPrivate().getEncoded()),
           "mp.jwt.verify.publickey",

@@ -16,7 +16,6 @@ import jakarta.security.enterprise.identitystore.CredentialValidationResult;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,7 +50,6 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   private final VerifiedTokens verified = new VerifiedTokens();
   private @Nullable BeanManager beans;
   private @Nullable SessionService sessions;
-  private InstantSource clock = InstantSource.system();
   private @Nullable RejectionLog rejections;
   private volatile @Nullable HttpAuthenticationMechanism verifying;
 
@@ -59,11 +57,9 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
   public SessionOrBearerMechanism() {}
 
   @Inject
-  SessionOrBearerMechanism(
-      BeanManager beans, SessionService sessions, InstantSource clock, RejectionLog rejections) {
+  SessionOrBearerMechanism(BeanManager beans, SessionService sessions, RejectionLog rejections) {
     this.beans = beans;
     this.sessions = sessions;
-    this.clock = clock;
     this.rejections = rejections;
   }
 
@@ -97,7 +93,7 @@ public class SessionOrBearerMechanism implements HttpAuthenticationMechanism {
       HttpServletResponse response,
       HttpMessageContext context)
       throws AuthenticationException {
-    Instant now = clock.instant();
+    Instant now = Instant.now(); // the clock by which the server verifies tokens
     Optional<CredentialValidationResult> known = verified.find(token, now);
     if (known.isPresent()) {
       context.getClientSubject().getPrincipals().add(known.get().getCallerPrincipal());

@@ -1,7 +1,7 @@
 package org.candour.deploy.demo;
 
 import jakarta.inject.Inject;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,16 +23,13 @@ public class DemoSignInProvider implements DemoSignIns {
   private final Config config;
   private final DemoSeeder seeder;
   private final Casework casework;
-  private final InstantSource clock;
   private final AtomicInteger listings = new AtomicInteger();
 
   @Inject
-  public DemoSignInProvider(
-      Config config, DemoSeeder seeder, Casework casework, InstantSource clock) {
+  public DemoSignInProvider(Config config, DemoSeeder seeder, Casework casework) {
     this.config = config;
     this.seeder = seeder;
     this.casework = casework;
-    this.clock = clock;
   }
 
   @Override
@@ -114,8 +111,9 @@ public class DemoSignInProvider implements DemoSignIns {
 
   @Override
   public Optional<String> tokenFor(String personId) {
+    // The server checks tokens against the system clock, even if the demo's is moved.
     return isDemoUser(personId)
-        ? Optional.of(issuer().issue(new PersonId(personId), clock.instant()))
+        ? Optional.of(issuer().issue(new PersonId(personId), Instant.now()))
         : Optional.empty();
   }
 

@@ -26,6 +26,7 @@ public final class SettingNames {
           "candour.db.url",
           "candour.db.user",
           "candour.demonstration",
+          "candour.demonstration.clock-offset",
           "candour.files.converter",
           "candour.files.converter.seconds",
           "candour.files.key",

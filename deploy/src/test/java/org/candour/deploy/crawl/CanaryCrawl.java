@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.deploy.launch.Polling;
 
 /** Reads one case through every channel, in each of its roles. */
 final class CanaryCrawl {

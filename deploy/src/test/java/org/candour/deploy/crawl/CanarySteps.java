@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import org.candour.deploy.launch.Polling;
 
 /** The parts of a review that are the same in every framework, each storing its canaries. */
 final class CanarySteps {

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

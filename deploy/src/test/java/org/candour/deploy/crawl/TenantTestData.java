@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.config.BundledFrameworks;
+import org.candour.deploy.launch.Polling;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;

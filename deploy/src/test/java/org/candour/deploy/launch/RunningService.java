@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -92,12 +93,16 @@ public final class RunningService implements AutoCloseable {
   }
 
   /**
-   * Starts the service with these environment settings.
+   * Starts the service with these environment settings. A demo runs on the {@link TestClock}.
    *
    * @throws IllegalStateException with its full output, if it exits before it is ready
    */
   public static RunningService start(Path home, int port, Map<String, String> environment) {
-    return start(home, port, environment, JavaCommand.FAST_STARTUP);
+    Map<String, String> settings = new HashMap<>(environment);
+    if (isDemo(environment)) {
+      TestClock.settings().forEach(settings::putIfAbsent);
+    }
+    return start(home, port, settings, JavaCommand.FAST_STARTUP);
   }
 
   /** Starts the service with these JVM options as well. */
@@ -125,6 +130,11 @@ public final class RunningService implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static boolean isDemo(Map<String, String> environment) {
+    return !environment.containsKey("CANDOUR_DB_URL")
+        && !environment.containsKey("MP_JWT_VERIFY_ISSUER");
   }
 
   /** Returns its base URL. */

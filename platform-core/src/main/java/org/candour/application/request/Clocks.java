@@ -2,6 +2,7 @@ package org.candour.application.request;
 
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -13,9 +14,13 @@ import org.candour.domain.tenancy.PartnershipId;
 /** Provides the service's only clock. Inner layers receive the time as an argument. */
 @ApplicationScoped
 public class Clocks {
+  /** The system property, set by the launcher, that moves a demo's clock by a duration. */
+  private static final String DEMO_OFFSET = "candour.demonstration.clock-offset";
+
   @Produces
-  InstantSource system() {
-    return InstantSource.system();
+  InstantSource service() {
+    return InstantSource.offset(
+        InstantSource.system(), Duration.parse(System.getProperty(DEMO_OFFSET, "PT0S")));
   }
 
   /** Returns the current time for a partnership. A sandbox's clock may run ahead. */

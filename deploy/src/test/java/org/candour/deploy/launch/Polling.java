@@ -1,0 +1,26 @@
+package org.candour.deploy.launch;
+
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import org.awaitility.Awaitility;
+
+/** Waits for work that another thread or process does, for long enough on a busy machine. */
+public final class Polling {
+  private Polling() {}
+
+  public static void until(String description, Callable<Boolean> condition) {
+    until(description, condition, Boolean::booleanValue);
+  }
+
+  /** Reads a value until it is as expected, and returns it. */
+  public static <T> T until(String description, Callable<T> read, Predicate<? super T> expected) {
+    return Awaitility.await(description)
+        .atMost(Duration.ofMinutes(5))
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(250))
+        .pollInSameThread() // a browser page belongs to one thread
+        .dontCatchUncaughtExceptions()
+        .until(read, expected);
+  }
+}
