@@ -195,7 +195,7 @@ class SchemaTest {
   private static final JsonNode SCHEMAS = OpenApiSpecFixture.read().at("/components/schemas");
 
   private static final Map<String, Class<? extends Record>> ANSWERS =
-      Map.ofEntries(
+      Map.<String, Class<? extends Record>>ofEntries(
           Map.entry("Partnerships", PartnershipsResource.Partnerships.class),
           Map.entry("Partnership", PartnershipsResource.Partnership.class),
           Map.entry("Desk", CallerResource.CallerResponse.class),

@@ -32,7 +32,7 @@ import org.candour.domain.tenancy.PersonId;
 public final class CaseCommandParser {
   private static final Map<String, BiFunction<JsonRequest, Framework, CaseCommand>> PARSERS =
       new TreeMap<>(
-          Map.ofEntries(
+          Map.<String, BiFunction<JsonRequest, Framework, CaseCommand>>ofEntries(
               Map.entry("open-review", CaseCommandParser::openReview),
               Map.entry("record-facts", CaseCommandParser::recordFacts),
               Map.entry("name-agencies", CaseCommandParser::nameAgencies),

@@ -65,7 +65,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   /** All current fallbacks. */
   public static final ApiVersionFallbacks TODAY =
       new ApiVersionFallbacks(
-          Map.ofEntries(
+          Map.<Object, Fallback>ofEntries(
               Map.entry(DecisionEvent.Agreed.class, fallbackTo(AccessEvent.DeclarationsMade.class)),
               Map.entry(AccessEvent.AnswerAgreed.class, fallbackTo(AccessEvent.AccessAsked.class)),
               Map.entry(

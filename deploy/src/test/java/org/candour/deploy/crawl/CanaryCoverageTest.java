@@ -81,7 +81,7 @@ class CanaryCoverageTest {
 
   /** For each canary, the commands that store it and the events that hold it. */
   private static final Map<Canary, String> COVERED =
-      Map.ofEntries(
+      Map.<Canary, String>ofEntries(
           Map.entry(Canary.SUBJECT_NAME, "FactsRecorded"),
           Map.entry(Canary.NARRATIVE, "Refer ReviewOpened"),
           Map.entry(Canary.RELATIVE_NAME, "AddRelative RelativeAdded"),

@@ -18,7 +18,7 @@ enum CrawlParameterKind {
   COMMON;
 
   private static final Map<String, CrawlParameterKind> BY_NAME =
-      Map.ofEntries(
+      Map.<String, CrawlParameterKind>ofEntries(
           Map.entry("partnership", OWN),
           Map.entry("reference", OWN),
           Map.entry("cases", OWN),
