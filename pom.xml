@@ -38,8 +38,10 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- The default code cache and metaspace are too small for a fork that runs hundreds of classes. Huge pages are Linux only. -->
     <test.memory>-XX:+UseSerialGC -Xms768m -Xmx768m -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.memory>
+    <!-- where a module needs a temporary directory of its own -->
+    <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <test.processes>2</test.processes>
-    <test.services>3</test.services>
+    <test.services>2</test.services>
     <!-- slow tests run only in "deploy/test whole" -->
     <excludedGroups>long</excludedGroups>
 
@@ -101,6 +103,44 @@
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.27.0</google-java-format.version>
+    <!-- These checks only concern libraries that the project does not use, yet each visits all the code: Android, AutoValue,
+         Dagger, Flogger, Guava, Guice, Joda-Time, JUnit 3 and 4, Mockito, Protocol Buffers, RxJava, SWIG, Truth, and the compiler's
+         and Error Prone's own APIs and annotations. When you add such a library, take its checks off this list. -->
+    <errorprone.inapplicable>
+      -Xep:ASTHelpersSuggestions:OFF -Xep:AndroidInjectionBeforeSuper:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF
+      -Xep:AsyncCallableReturnsNull:OFF -Xep:AsyncFunctionReturnsNull:OFF -Xep:AutoValueBoxedValues:OFF
+      -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF -Xep:AutoValueFinalMethods:OFF
+      -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:BugPatternNaming:OFF
+      -Xep:BundleDeserializationCast:OFF -Xep:ChainedAssertionLosesContext:OFF -Xep:CheckNotNullMultipleTimes:OFF
+      -Xep:CloseableProvides:OFF -Xep:CompileTimeConstant:OFF -Xep:DaggerProvidesNull:OFF -Xep:DirectInvocationOnMock:OFF
+      -Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:EmptySetMultibindingContributions:OFF
+      -Xep:ExpensiveLenientFormatString:OFF -Xep:FloggerArgumentToString:OFF -Xep:FloggerFormatString:OFF
+      -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF -Xep:FloggerSplitLogStatement:OFF
+      -Xep:FloggerStringConcatenation:OFF -Xep:ForOverride:OFF -Xep:FragmentInjection:OFF -Xep:FragmentNotInstantiable:OFF
+      -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF -Xep:GuiceAssistedInjectScoping:OFF
+      -Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:GuiceNestedCombine:OFF -Xep:Immutable:OFF
+      -Xep:IncompatibleArgumentType:OFF -Xep:InjectOnBugCheckers:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeSuggester:OFF
+      -Xep:InlineMeValidator:OFF -Xep:IsLoggableTagLength:OFF -Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF
+      -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF -Xep:JUnit4ClassUsedInJUnit3:OFF
+      -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF -Xep:JUnit4TestNotRun:OFF
+      -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JodaConstructors:OFF -Xep:JodaDateTimeConstants:OFF
+      -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF -Xep:JodaPlusMinusLong:OFF
+      -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF
+      -Xep:LenientFormatStringValidation:OFF -Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF
+      -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MislabeledAndroidString:OFF
+      -Xep:MissingRefasterAnnotation:OFF -Xep:MissingTestCall:OFF -Xep:MixedDescriptors:OFF -Xep:MockIllegalThrows:OFF
+      -Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:MultimapKeys:OFF -Xep:NonFinalCompileTimeConstant:OFF
+      -Xep:OverridesGuiceInjectableMethod:OFF -Xep:ParcelableCreator:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF
+      -Xep:PreconditionsInvalidPlaceholder:OFF -Xep:PrivateSecurityContractProtoAccess:OFF
+      -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF -Xep:ProtoStringFieldReferenceEquality:OFF
+      -Xep:ProtoTimestampGetSecondsGetNano:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:ProtocolBufferOrdinal:OFF
+      -Xep:ProvidesMethodOutsideOfModule:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RedundantSetterCall:OFF
+      -Xep:RestrictedApi:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RxReturnValueIgnored:OFF -Xep:SetUnrecognized:OFF
+      -Xep:ShouldHaveEvenArgs:OFF -Xep:StaticMockMember:OFF -Xep:SwigMemoryLeak:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF
+      -Xep:ThrowIfUncheckedKnownUnchecked:OFF -Xep:TreeToString:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF
+      -Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF -Xep:TypeEquals:OFF -Xep:UnnecessaryCheckNotNull:OFF
+      -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:UseBinds:OFF -Xep:WakelockReleasedDangerously:OFF -Xep:WrongOneof:OFF
+    </errorprone.inapplicable>
   </properties>
 
   <dependencyManagement>
@@ -523,7 +563,7 @@
               <arg>-Werror</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
             </compilerArgs>
             <annotationProcessorPaths>
               <path>
@@ -548,7 +588,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:OFF</arg>
+                  <arg>-Xplugin:ErrorProne ${errorprone.inapplicable} -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -582,7 +622,7 @@
             <!-- two test classes at a time, each fork with its own database -->
             <forkCount>${test.processes}</forkCount>
             <!-- evaluated late, after other plugins have set the properties -->
-            <argLine>@{argLine} ${test.compiler} ${test.memory} -Duser.timezone=UTC</argLine>
+            <argLine>@{argLine} ${test.compiler} ${test.memory} -Duser.timezone=UTC "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -683,6 +723,30 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- "deploy/test whole": also the tests tagged "long", and every variant where tests otherwise take a sample -->
+      <id>whole</id>
+      <activation>
+        <property>
+          <name>candour.test.whole</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- deploy/test runs unit and integration tests side by side, in two Maven runs that must leave the build as it is -->
+      <id>built</id>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <mdep.skip>true</mdep.skip>
+      </properties>
     </profile>
     <profile>
       <!-- an external database server is shared by all forks -->

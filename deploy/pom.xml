@@ -14,8 +14,9 @@
   <name>Candour: launcher and distribution</name>
 
   <properties>
-    <skipTests>false</skipTests>
     <dist>${project.build.directory}/dist</dist>
+    <!-- Candour refuses a data directory inside the temporary directory, where the checkout may be -->
+    <test.tmpdir>${project.build.directory}/tmp</test.tmpdir>
     <json-schema.version>1.5.9</json-schema.version>
     <openapi-generator.version>7.25.0</openapi-generator.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -275,7 +276,6 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/openapi-generator</outputDirectory>
-              <skip>${skipTests}</skip>
             </configuration>
           </execution>
           <execution>
@@ -389,6 +389,7 @@
                 <!-- databases of earlier test runs -->
                 <delete dir="${project.build.directory}/test-homes"/>
                 <delete dir="${project.build.directory}/it"/>
+                <mkdir dir="${test.tmpdir}"/>
                 <!-- and their result summaries: a stale failure would fail an execution that runs no tests this time -->
                 <delete dir="${project.build.directory}/failsafe-reports"/>
                 <unzip src="${project.build.directory}/database-server/mariadb.jar" dest="${dist}/mariadb" overwrite="false">
@@ -441,18 +442,18 @@
           </execution>
         </executions>
         <configuration>
-          <!-- cores + 1 forks, each with its own service, because browser tests spend much time waiting -->
           <forkCount>${test.services}</forkCount>
           <runOrder>alphabetical</runOrder>
-          <!-- these run in BrowserSuiteIT and ProductionLikeSuiteIT; -Dit.test still selects one -->
+          <!-- these run in SharedDemoSuiteIT, StorySuiteIT and ProductionLikeSuiteIT; -Dit.test still selects one -->
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>org/candour/deploy/browser/*</exclude>
             <exclude>org/candour/deploy/http/*</exclude>
-            <exclude>**/DailyBackupJobIT.java</exclude>
+            <exclude>org/candour/deploy/stories/*</exclude>
+            <exclude>**/DailyBackupJobIT.java,**/GeneratedClientIT.java,**/PolicyCommandIT.java,**/RefusalsIT.java</exclude>
             <exclude>**/AccountChangeIT.java,**/InvitedAddressIT.java,**/RealServiceIT.java,**/TokenAttacksIT.java</exclude>
           </excludes>
-          <argLine>${test.compiler} ${test.memory} -Duser.timezone=UTC</argLine>
+          <argLine>${test.compiler} ${test.memory} -Duser.timezone=UTC "-Djava.io.tmpdir=${test.tmpdir}"</argLine>
           <systemPropertyVariables>
             <candour.test.dist>${dist}</candour.test.dist>
             <arquillian.launch>payara-micro</arquillian.launch>

@@ -1,5 +1,4 @@
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import org.openapitools.client.ApiClient;
 import org.openapitools.client.ApiException;
@@ -7,6 +6,7 @@ import org.openapitools.client.api.CasesApi;
 import org.openapitools.client.api.MeetingsApi;
 import org.openapitools.client.api.PeopleApi;
 import org.openapitools.client.model.*;
+import org.candour.deploy.launch.TestClock;
 
 /**
  * Takes a case from its referral to the decision of a meeting, corrects it, and says who may open
@@ -15,7 +15,7 @@ import org.openapitools.client.model.*;
 public class TakeToADecision extends Program {
   private static final String P = "dudley";
   private static final String BODY = "rapid-review-meeting";
-  private static final String THEN = Instant.now().minus(Duration.ofDays(14)).toString();
+  private static final String THEN = TestClock.now().minus(Duration.ofDays(14)).toString();
 
   @Override
   void run(ApiClient client) throws ApiException {
@@ -56,7 +56,7 @@ public class TakeToADecision extends Program {
   }
 
   private static void decided(MeetingsApi meetings, String reference) throws ApiException {
-    MeetingCall call = new MeetingCall().startsAt(Instant.now().toString()).mode(Mode.REMOTE);
+    MeetingCall call = new MeetingCall().startsAt(TestClock.now().toString()).mode(Mode.REMOTE);
     String meeting = meetings.callMeeting(P, BODY, call, "a-call-of-the-client").getMeeting();
     ListItem item =
         new ListItem()
@@ -80,7 +80,7 @@ public class TakeToADecision extends Program {
             .option("none")
             .answers(answers())
             .basis(Basis.REPORT)
-            .happened(Instant.now().toString());
+            .happened(TestClock.now().toString());
     meetings.recordOnMeeting(
         P, BODY, meeting, new MeetingEntry(decide), null, quoted(now.getTag()));
   }

@@ -15,8 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -24,11 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.candour.api.auth.TokenIssuer;
 import org.candour.deploy.container.ApplicationWar;
+import org.candour.deploy.container.ContainerBootstrapListener;
+import org.candour.deploy.launch.Polling;
+import org.candour.deploy.launch.TestClock;
 import org.candour.domain.tenancy.PersonId;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
@@ -65,7 +65,7 @@ class ApiIT {
     TestApiClient nobody =
         new TestApiClient(api(), Optional.empty(), new ServedOpenApiSchemas("components: {}"));
     schemas =
-        new ServedOpenApiSchemas(
+        ServedOpenApiSchemas.of(
             nobody.send(nobody.request("/openapi").GET()).expectStatus(200).whole().body());
     team = as("grace-adeyemi");
     scrutineer = as("imran-qureshi");
@@ -85,11 +85,11 @@ class ApiIT {
   }
 
   private static String issuer() {
-    return System.getProperty("mp.jwt.verify.issuer");
+    return ContainerBootstrapListener.setting("mp.jwt.verify.issuer");
   }
 
   private static String token(String person, String issuer, String audience, Instant when) {
-    return new TokenIssuer(System.getProperty(KEY), issuer, audience)
+    return new TokenIssuer(ContainerBootstrapListener.setting(KEY), issuer, audience)
         .issue(new PersonId(person), when);
   }
 
@@ -168,9 +168,8 @@ class ApiIT {
 
     String packs = aCase + "/reviews/review-1/packs";
     team.post(packs, "").expectStatus(201);
-    for (int n = 0; n < 90 && team.get(packs + "/1").body().path("pages").asInt() == 0; n++) {
-      LockSupport.parkNanos(1_000_000_000);
-    }
+    Polling.until(
+        "the pack is built", () -> team.get(packs + "/1").body().path("pages").asInt() > 0);
     String notes = packs + "/1/notes";
     JsonNode noted = team.post(notes, "{'part': 1, 'text': 'Ask why.'}").expectStatus(200).body();
     assertEquals("Ask why.", noted.at("/parts/0/note").asText());
@@ -240,7 +239,7 @@ class ApiIT {
     assertTrue(set.at("/made/secret").asText().startsWith("whsec_"));
     assertTrue(team.get(at, "Callbacks").body().path("made").isMissingNode());
     assertTrue(
-        team.post(at, "{'address': 'https://169.254.169.254/'}")
+        team.post(at, "{'address': 'https://127.0.0.1/'}")
             .expectStatus(422)
             .reasons()
             .contains("internal network"));
@@ -473,10 +472,9 @@ class ApiIT {
 
   @Test
   void one_person_may_serve_several_partnerships() {
-    // The fictional partnerships are added only after a sign-in page has been served.
     assertThat(
             scrutineer.get("/partnerships", "Partnerships").body().findValuesAsText("partnership"))
-        .containsExactlyInAnyOrder("kent", "mk-together");
+        .containsExactlyInAnyOrder("kent", "mk-together", "wrenfield", "carrowby");
   }
 
   @Test
@@ -487,9 +485,7 @@ class ApiIT {
         .body()
         .path("rows")
         .forEach(row -> compared.add(row.path("partnership").asText()));
-    assertThat(compared)
-        .contains("kent", "mk-together")
-        .isSubsetOf("kent", "mk-together", "wrenfield", "carrowby");
+    assertThat(compared).containsExactlyInAnyOrder("kent", "mk-together", "wrenfield", "carrowby");
     String reference =
         scrutineer
             .get(MK + "/scrutiny", "ScrutinyReviews")
@@ -537,7 +533,8 @@ class ApiIT {
 
   @Test
   void a_scrutineer_writes_nothing_in_a_case_but_notes_and_the_business_unit_answers_a_challenge() {
-    String of = MK + "/cases/MK-2026-0002/entries";
+    String aCase = MK + "/cases/" + refer();
+    String of = aCase + "/entries";
     String challenge =
         "{'do': 'note-scrutiny', 'note': 'challenge', 'text': 'Why was housing not asked?'}";
     TestApiClient.ApiResponse fact =
@@ -545,7 +542,7 @@ class ApiIT {
     assertTrue(fact.reasons().contains("Scrutineers cannot change case details"), fact.reasons());
     team.post(of, challenge).expectStatus(403);
     JsonNode after = scrutineer.post(of, challenge).expectStatus(200).body();
-    JsonNode entries = team.get(MK + "/cases/MK-2026-0002/journal").body().path("entries");
+    JsonNode entries = team.get(aCase + "/journal").body().path("entries");
     JsonNode last = entries.get(entries.size() - 1);
     assertEquals("scrutiny-noted", last.path("kind").asText());
     assertFalse(after.isMissingNode());
@@ -670,7 +667,8 @@ class ApiIT {
     String hmac = base64("{\"alg\":\"HS256\",\"typ\":\"JWT\"}") + "." + parts[1];
     Mac mac = Mac.getInstance("HmacSHA256");
     byte[] publicKey =
-        System.getProperty("mp.jwt.verify.publickey").getBytes(StandardCharsets.UTF_8);
+        ContainerBootstrapListener.setting("mp.jwt.verify.publickey")
+            .getBytes(StandardCharsets.UTF_8);
     mac.init(new SecretKeySpec(publicKey, "HmacSHA256"));
     String signed =
         Base64.getUrlEncoder()
@@ -931,7 +929,7 @@ class ApiIT {
   void an_act_in_the_future_is_refused() {
     String reference = refer();
     String at = MK + "/cases/" + reference + "/entries";
-    String tomorrow = Instant.now().plusSeconds(86_400).toString();
+    String tomorrow = TestClock.now().plusSeconds(86_400).toString();
     String body =
         "{'do': 'do-step', 'review': 'review-1', 'step': 'referral-form', 'happened': '"
             + tomorrow
@@ -1063,7 +1061,7 @@ class ApiIT {
    * minute.
    */
   private static String asNow() {
-    return "knownAt=" + Instant.now();
+    return "knownAt=" + TestClock.now();
   }
 
   @Test
@@ -1086,7 +1084,7 @@ class ApiIT {
   @Test
   void as_known_at_an_earlier_instant_later_entries_are_not_seen() {
     String reference = refer();
-    String earlier = Instant.now().toString();
+    String earlier = TestClock.now().toString();
     String at = MK + "/cases/" + reference;
     team.post(at + "/entries", "{'do': 'record-facts', 'facts': {'improvements': true}}")
         .expectStatus(200);
@@ -1103,7 +1101,7 @@ class ApiIT {
 
   @Test
   void only_a_seat_makes_a_member_but_others_may_attend() {
-    String meeting = meetingOn(refer(), Instant.now());
+    String meeting = meetingOn(refer(), TestClock.now());
     String arrive = "{'do': 'arrive', 'person': 'imran-qureshi', 'as': '%s', 'mode': 'in-room'}";
     assertTrue(
         team.post(meeting + "/entries", arrive.formatted("member"))
@@ -1144,7 +1142,7 @@ class ApiIT {
     dudley
         .post(
             meeting + "/entries",
-            decide.formatted(", 'basis': 'report', 'happened': '" + Instant.now() + "'"),
+            decide.formatted(", 'basis': 'report', 'happened': '" + TestClock.now() + "'"),
             "If-Match",
             seen.header("ETag"))
         .expectStatus(200);
@@ -1329,7 +1327,7 @@ class ApiIT {
         team.get(MK + "/work", "Work").body().path("requests").toString().contains(reference));
     String entries = MK + "/cases/" + reference + "/access/entries";
     String give = "{'do': 'give-access', 'person': 'priya-nair', 'until': '%s'}";
-    String today = LocalDate.now(ZoneId.of("Europe/London")).toString();
+    String today = TestClock.today().toString();
     priya.post(entries, give.formatted(today)).expectStatus(404);
     team.post(entries, give.formatted("2020-01-01")).expectStatus(422);
     team.post(entries, give.formatted(today)).expectStatus(200);
@@ -1418,7 +1416,7 @@ class ApiIT {
             + "/meetings/"
             + team.post(
                     MK + "/bodies/" + body + "/meetings",
-                    "{'startsAt': '" + Instant.now() + "', 'mode': 'in-room'}")
+                    "{'startsAt': '" + TestClock.now() + "', 'mode': 'in-room'}")
                 .expectStatus(201)
                 .body()
                 .path("meeting")
@@ -1464,7 +1462,7 @@ class ApiIT {
   }
 
   private static String today() {
-    return LocalDate.now(ZoneId.of("Europe/London")).toString();
+    return TestClock.today().toString();
   }
 
   private static JsonNode appointmentsOf(JsonNode people, String sub) {
@@ -1641,7 +1639,7 @@ class ApiIT {
             "{'do': 'decide-item', 'item': '"
                 + item
                 + "', 'option': 'none', 'basis': 'report', 'happened': '"
-                + Instant.now()
+                + TestClock.now()
                 + "', 'answers': {'facts-reviewed': 'x', 'immediate-danger': false,"
                 + " 'immediate-action': 'x', 'improvement-potential': 'x','alternative-considered':"
                 + " 'x', 'template-agreed': true}}",
@@ -1697,7 +1695,7 @@ class ApiIT {
   }
 
   private String meetingOn(String reference) {
-    return meetingOn(reference, Instant.now().plusSeconds(86_400));
+    return meetingOn(reference, TestClock.now().plusSeconds(86_400));
   }
 
   private String meetingOn(String reference, Instant starts) {
@@ -1719,7 +1717,7 @@ class ApiIT {
   }
 
   private String dudleyCase() {
-    Instant then = Instant.now().minus(java.time.Duration.ofDays(14));
+    Instant then = TestClock.now().minus(java.time.Duration.ofDays(14));
     String happened = "'basis': 'report', 'happened': '" + then + "'";
     String reference =
         dudley
@@ -1750,7 +1748,7 @@ class ApiIT {
         dudley
             .post(
                 DUDLEY + "/bodies/rapid-review-meeting/meetings",
-                "{'startsAt': '" + Instant.now() + "', 'mode': 'remote'}")
+                "{'startsAt': '" + TestClock.now() + "', 'mode': 'remote'}")
             .expectStatus(201)
             .body()
             .path("meeting")

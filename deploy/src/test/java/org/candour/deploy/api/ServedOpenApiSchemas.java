@@ -2,36 +2,48 @@ package org.candour.deploy.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.networknt.schema.ValidationMessage;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The schemas of the OpenAPI specification that the service serves. */
 public final class ServedOpenApiSchemas {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Map<String, ServedOpenApiSchemas> PARSED = new ConcurrentHashMap<>();
+
   private final JsonNode components;
+  private final Map<String, JsonSchema> compiled = new ConcurrentHashMap<>();
 
   public ServedOpenApiSchemas(String description) {
     Object document = new Load(LoadSettings.builder().build()).loadFromString(description);
     this.components = JSON.valueToTree(document).path("components");
   }
 
+  /** Parses each description once. */
+  static ServedOpenApiSchemas of(String description) {
+    return PARSED.computeIfAbsent(description, ServedOpenApiSchemas::new);
+  }
+
   /** Validates a response against the named schema and returns the errors. */
   List<String> validate(String schema, JsonNode answer) {
+    return compiled.computeIfAbsent(schema, this::compile).validate(answer).stream()
+        .map(ValidationMessage::getMessage)
+        .sorted()
+        .toList();
+  }
+
+  private JsonSchema compile(String schema) {
     JsonNode root =
         JSON.createObjectNode()
             .put("$schema", "https://json-schema.org/draft/2020-12/schema")
             .put("$ref", "#/components/schemas/" + schema)
             .set("components", components);
-    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-        .getSchema(root)
-        .validate(answer)
-        .stream()
-        .map(ValidationMessage::getMessage)
-        .sorted()
-        .toList();
+    return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(root);
   }
 }

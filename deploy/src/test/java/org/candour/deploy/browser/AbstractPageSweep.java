@@ -32,6 +32,15 @@ abstract class AbstractPageSweep extends BrowserTest {
     return page.locator("main a:has-text('" + text + "')").first().getAttribute("href");
   }
 
+  /** Searches for the case, because those of other tests may fill the first page of the list. */
+  String demoCase(BrowserUser user, String name) {
+    user.open("/cases");
+    page.locator("main #text").fill(name);
+    page.locator("main .app-search__row button").click();
+    page.getByText("Show all cases").waitFor();
+    return link(name).replaceAll("[?#].*", "");
+  }
+
   void checkAll(String... urls) {
     for (String url : urls) {
       check(url);

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import java.time.LocalDate;
 import java.util.Map;
+import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A case on the pages")
+@Tag("long")
 class AccessIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(
@@ -203,7 +205,7 @@ class AccessIT extends BrowserTest {
     v.press("Give access");
     v.assertShows("Enter the date on which their access should end");
     screenshot(page, "requests");
-    v.date("until-karen-shaw", LocalDate.now(java.time.ZoneId.of("Europe/London")));
+    v.date("until-karen-shaw", TestClock.today());
     v.press("Give access");
     v.assertShows("Access granted until");
     v.signInAs("Karen Shaw");

@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Map;
+import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("An action after a review, on the pages")
+@Tag("long")
 class ActionsIT extends BrowserTest {
 
   @Test
@@ -37,7 +38,7 @@ class ActionsIT extends BrowserTest {
     page.locator("#what-1").fill("Name the lead on the ward board.");
     page.locator("#measure-1").fill("Every ward has done it.");
     page.locator("#owner-1").selectOption("mkuh");
-    v.date("by-1", LocalDate.now(ZoneId.of("Europe/London")).plusDays(30));
+    v.date("by-1", TestClock.today().plusDays(30));
     assertAccessible(page);
     screenshot(page, "actions-added");
     v.press("Save");

@@ -1,10 +1,12 @@
 package org.candour.deploy.browser;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the demo's cases, meetings and registers, and changes none of them. */
 @DisplayName("The pages after a decision and for ordinary business suit a phone and a keyboard:")
+@Tag("long")
 class AfterDecisionPagesIT extends AbstractPageSweep {
   private static final String REPORT = "/reviews/review-1/documents/review-report";
   private static final String RELEASE = "/reviews/review-1/publication/publication";
@@ -121,15 +123,6 @@ class AfterDecisionPagesIT extends AbstractPageSweep {
         demoCase(signedIn("mk-together", "Grace Adeyemi"), "Edith Varley") + "/actions";
     checkAll(actions, actions + "/recommendations/3", actions + "/2", actions + "/3");
     checkAll(link("Record the impact check"), link("Set the date and method"));
-  }
-
-  /** Searches for the case, because those of other tests may fill the first page of the list. */
-  private String demoCase(BrowserUser user, String name) {
-    user.open("/cases");
-    page.locator("main #text").fill(name);
-    page.locator("main .app-search__row button").click();
-    page.getByText("Show all cases").waitFor();
-    return link(name).replaceAll("[?#].*", "");
   }
 
   @Override

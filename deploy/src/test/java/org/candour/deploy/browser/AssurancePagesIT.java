@@ -1,10 +1,12 @@
 package org.candour.deploy.browser;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the demo's audits, courses and reports, and changes none of them. */
 @DisplayName("The pages for audits, learning and scrutiny are accessible and suit a phone:")
+@Tag("long")
 class AssurancePagesIT extends AbstractPageSweep {
 
   @Test

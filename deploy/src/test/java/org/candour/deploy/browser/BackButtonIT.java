@@ -7,12 +7,14 @@ import com.microsoft.playwright.Page;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.temporal.TemporalAdjusters;
-import org.candour.domain.time.LondonTime;
+import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Browsers do not resubmit a form on Back; they show their own error instead of the page. */
 @DisplayName("A user who navigates back to a form's response")
+@Tag("long")
 class BackButtonIT extends BrowserTest {
 
   @Test
@@ -64,7 +66,7 @@ class BackButtonIT extends BrowserTest {
 
   /** Returns a Monday that no other test on the shared service closes. */
   private static LocalDate monday() {
-    return LocalDate.now(LondonTime.LONDON)
+    return TestClock.today()
         .plusDays(500)
         .with(TemporalAdjusters.next(DayOfWeek.MONDAY))
         .plusDays(1);

@@ -94,7 +94,11 @@ public abstract class BrowserTest {
     BrowserContext context =
         BrowserExtension.chromium()
             .browser()
-            .newContext(options.setBaseURL(service.toString()).setLocale("en-GB"));
+            .newContext(
+                options
+                    .setBaseURL(service.toString())
+                    .setLocale("en-GB")
+                    .setTimezoneId("Europe/London"));
     context.setDefaultTimeout(PATIENCE);
     opened.add(context);
     return context.newPage();

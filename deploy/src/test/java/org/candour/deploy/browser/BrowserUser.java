@@ -12,9 +12,9 @@ import com.microsoft.playwright.options.LoadState;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.candour.deploy.launch.TestClock;
 
 /** A page driver: a browser user who works through one partnership's pages, one form at a time. */
 public record BrowserUser(Page page, String partnership) {
@@ -22,7 +22,7 @@ public record BrowserUser(Page page, String partnership) {
 
   /** Returns the date this many weekdays before today, in London. */
   public static LocalDate weekdaysAgo(int count) {
-    LocalDate day = LocalDate.now(ZoneId.of("Europe/London"));
+    LocalDate day = TestClock.today();
     for (int left = count; left > 0; ) {
       day = day.minusDays(1);
       left -= day.getDayOfWeek().compareTo(DayOfWeek.FRIDAY) > 0 ? 0 : 1;

@@ -8,9 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("On the pages a case that was opened by mistake")
+@Tag("long")
 class CaseClosureIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(

@@ -8,13 +8,19 @@ import java.io.IOException;
 import java.util.List;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
+import org.candour.deploy.launch.RunningService;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Measures the demo case with the longest page. */
+/** Measures the demo case with the longest page, in a demo that no other test has changed. */
 @DisplayName("The page of a case")
+@Tag("long")
 class CasePageLayoutIT extends BrowserTest {
   private static final int SCREEN = 800;
+
+  @AutoClose private final RunningService demo = RunningService.start();
 
   private static int height(Page page, String url) {
     page.navigate(url);
@@ -24,7 +30,7 @@ class CasePageLayoutIT extends BrowserTest {
   @Test
   void takes_at_most_two_desktop_screens_five_phone_screens_and_four_printed_pages()
       throws IOException {
-    Page desk = page();
+    Page desk = pageOf(demo.baseUrl());
     BrowserUser v = new BrowserUser(desk, "mk-together");
     v.signInAs("Grace Adeyemi");
     v.open("/cases");
@@ -46,7 +52,8 @@ class CasePageLayoutIT extends BrowserTest {
         Loader.loadPDF(desk.pdf(new Page.PdfOptions().setFormat("A4").setPrintBackground(true)))) {
       assertTrue(printed.getNumberOfPages() <= 4, longest + ": " + printed.getNumberOfPages());
     }
-    Page phone = narrowPage();
+    Page phone = pageOf(demo.baseUrl());
+    phone.setViewportSize(375, SCREEN);
     new BrowserUser(phone, "mk-together").signInAs("Grace Adeyemi");
     int narrow = height(phone, longest);
     screenshot(phone, "longest-case-narrow");

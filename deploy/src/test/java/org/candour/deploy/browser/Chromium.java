@@ -22,6 +22,8 @@ public final class Chromium implements AutoCloseable {
           "--disable-component-update",
           "--disable-sync");
 
+  private static final Path FONTS = Path.of("src/test/resources/fonts.conf").toAbsolutePath();
+
   private final Playwright playwright;
   private final Browser browser;
 
@@ -42,7 +44,13 @@ public final class Chromium implements AutoCloseable {
     }
     Playwright playwright =
         Playwright.create(
-            new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+            new Playwright.CreateOptions()
+                .setEnv(
+                    Map.of(
+                        "PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD",
+                        "1",
+                        "FONTCONFIG_FILE",
+                        FONTS.toString())));
     return new Chromium(
         playwright,
         playwright

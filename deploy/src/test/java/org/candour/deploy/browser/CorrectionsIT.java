@@ -6,15 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.time.DayOfWeek;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
 import java.util.HashMap;
 import java.util.Map;
+import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Corrections and additions on the pages:")
+@Tag("long")
 class CorrectionsIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(
@@ -166,7 +167,7 @@ class CorrectionsIT extends BrowserTest {
     // The second Wednesday of a month is never a bank holiday, so the form shows no warning.
     v.date(
         "on",
-        LocalDate.now(ZoneId.of("Europe/London"))
+        TestClock.today()
             .plusMonths(8)
             .with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.WEDNESDAY)));
     v.press("Record");

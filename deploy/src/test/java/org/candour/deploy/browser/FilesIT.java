@@ -13,9 +13,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Files of a case")
+@Tag("long")
 class FilesIT extends BrowserTest {
   private static final Map<String, String> FACTS =
       Map.of(

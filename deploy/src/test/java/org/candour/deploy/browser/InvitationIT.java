@@ -3,9 +3,7 @@ package org.candour.deploy.browser;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.GreenMailUtil;
-import com.icegreen.greenmail.util.ServerSetup;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import jakarta.mail.internet.MimeMessage;
@@ -14,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.deploy.launch.RunningService;
+import org.candour.deploy.launch.MailingDemo;
+import org.candour.deploy.launch.Polling;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -25,44 +24,37 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @DisplayName("A new colleague")
 class InvitationIT extends BrowserTest {
-  private static final String HERE = "127.0.0.1";
-  private static final long PATIENCE = 60_000;
-
-  private static GreenMail mails;
-  private static RunningService service;
+  private static MailingDemo demo;
 
   @BeforeAll
   static void start() {
-    mails = new GreenMail(new ServerSetup(0, HERE, ServerSetup.PROTOCOL_SMTP));
-    mails.start();
-    service = RunningService.withMail("invited-home", mails.getSmtp().getPort());
+    demo = MailingDemo.start("invited-home");
   }
 
   @AfterAll
   static void stop() {
-    service.close();
-    mails.stop();
+    demo.close();
   }
 
   /** Waits for this many emails to the address and returns the link in the newest. */
   private static String link(String address, int number) throws Exception {
-    long end = System.currentTimeMillis() + PATIENCE;
-    while (System.currentTimeMillis() < end) {
-      List<MimeMessage> received = new ArrayList<>();
-      for (MimeMessage mail : mails.getReceivedMessages()) {
-        if (GreenMailUtil.getAddressList(mail.getAllRecipients()).endsWith("<" + address + ">")) {
-          received.add(mail);
-        }
-      }
-      if (received.size() >= number) {
-        return link(received.get(number - 1));
-      }
-      mails.waitForIncomingEmail(1000, mails.getReceivedMessages().length + 1);
-    }
-    throw new AssertionError("no mail to " + address);
+    List<MimeMessage> received =
+        Polling.until(
+            "the invitation arrives", () -> emailsTo(address), all -> all.size() >= number);
+    return linkIn(received.get(number - 1));
   }
 
-  private static String link(MimeMessage mail) throws Exception {
+  private static List<MimeMessage> emailsTo(String address) throws Exception {
+    List<MimeMessage> received = new ArrayList<>();
+    for (MimeMessage mail : demo.received()) {
+      if (GreenMailUtil.getAddressList(mail.getAllRecipients()).endsWith("<" + address + ">")) {
+        received.add(mail);
+      }
+    }
+    return received;
+  }
+
+  private static String linkIn(MimeMessage mail) throws Exception {
     assertEquals("Set up your account with MK Together", mail.getSubject());
     String text = ((MimeMultipart) mail.getContent()).getBodyPart(0).getContent().toString();
     assertTrue(text.startsWith("Dear Jo") && text.contains("Grace"), text);
@@ -78,7 +70,7 @@ class InvitationIT extends BrowserTest {
 
   @Test
   void is_invited_by_mail_signs_in_by_the_link_and_works() throws Exception {
-    Page graces = pageOf(service.baseUrl());
+    Page graces = pageOf(demo.service().baseUrl());
     BrowserUser grace = new BrowserUser(graces, "mk-together");
     grace.signInAs("Grace Adeyemi");
     grace.open("/people/invite");
@@ -100,7 +92,7 @@ class InvitationIT extends BrowserTest {
     graces.locator("button:has-text('Send again to Jo Hartley')").click();
     String link = link("jo.hartley@example.org", 2);
 
-    Page jos = pageOf(service.baseUrl());
+    Page jos = pageOf(demo.service().baseUrl());
     BrowserUser jo = new BrowserUser(jos, "mk-together");
     assertEquals(410, jos.navigate(first).status());
     jo.assertShows("This link has been replaced");
@@ -118,7 +110,7 @@ class InvitationIT extends BrowserTest {
     jos.navigate(link);
     assertTrue(jos.url().endsWith("/p/mk-together/work"), jos.url());
 
-    Page another = pageOf(service.baseUrl());
+    Page another = pageOf(demo.service().baseUrl());
     another.navigate(link);
     signsIn(another, "Fiona Grant");
     new BrowserUser(another, "").assertShows("can only be used once");

@@ -10,18 +10,20 @@ import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
+import org.candour.deploy.launch.TestClock;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Lists, letters and private notes, on the pages")
+@Tag("long")
 class ListsIT extends BrowserTest {
 
   private static String refers(BrowserUser v, String name) {
@@ -60,7 +62,7 @@ class ListsIT extends BrowserTest {
   }
 
   private static LocalDate today() {
-    return LocalDate.now(ZoneId.of("Europe/London"));
+    return TestClock.today();
   }
 
   @Test

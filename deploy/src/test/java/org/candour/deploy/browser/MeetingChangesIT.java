@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import com.microsoft.playwright.Page;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Map;
+import org.candour.deploy.launch.Polling;
+import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A meeting can be rescheduled or cancelled, and shows objections:")
+@Tag("long")
 class MeetingChangesIT extends BrowserTest {
-  private final LocalDate today = LocalDate.now(ZoneId.of("Europe/London"));
+  private final LocalDate today = TestClock.today();
 
   private static String referred(BrowserUser v) {
     String aCase =
@@ -105,11 +108,9 @@ class MeetingChangesIT extends BrowserTest {
 
     page.navigate(steps + "pack-shared/do");
     v.press("Create the pack");
-    long end = System.currentTimeMillis() + 60_000;
-    while (!page.navigate(meeting + "/packs/send").text().contains("Mark the pack as sent")) {
-      assertThat(System.currentTimeMillis()).as("the pack is built in time").isLessThan(end);
-      page.waitForTimeout(500);
-    }
+    Polling.until(
+        "the pack is built",
+        () -> page.navigate(meeting + "/packs/send").text().contains("Mark the pack as sent"));
     v.assertShows("members will not be emailed");
     v.answersTheRest();
     v.press("Mark the pack as sent");

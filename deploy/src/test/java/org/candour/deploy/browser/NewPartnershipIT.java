@@ -10,12 +10,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Covers the flow from “Open a partnership” to the first referral, with two users in two browsers.
  */
 @DisplayName("A new partnership")
+@Tag("long")
 class NewPartnershipIT extends BrowserTest {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
 

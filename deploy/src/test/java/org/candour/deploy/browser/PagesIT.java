@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The pages")
+@Tag("long")
 class PagesIT extends BrowserTest {
   private static final String DOORS = "section.app-door:not([aria-labelledby='p-service'])";
 
@@ -128,7 +129,6 @@ class PagesIT extends BrowserTest {
   }
 
   @Test
-  @Tag("long")
   void have_no_accessibility_violations_in_any_partnership() {
     Page page = page();
     page.navigate("/sign-in");

@@ -7,9 +7,11 @@ import com.microsoft.playwright.Page;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The people of a partnership are managed on its pages:")
+@Tag("long")
 class PeopleIT extends BrowserTest {
   private static final LocalDate TODAY = BrowserUser.weekdaysAgo(0);
 

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Page;
 import java.time.LocalDate;
-import org.candour.domain.time.LondonTime;
+import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A policy is changed on its pages:")
@@ -18,6 +19,7 @@ class PolicyDraftIT extends BrowserTest {
   }
 
   @Test
+  @Tag("long")
   void and_with_them_on_a_small_screen() {
     flow(narrowPage(), farFutureDate().plusDays(1), true);
   }
@@ -71,7 +73,7 @@ class PolicyDraftIT extends BrowserTest {
 
   /** Returns a date so far ahead that no other test on the shared service uses the new version. */
   private static LocalDate farFutureDate() {
-    return LocalDate.now(LondonTime.LONDON).plusDays(600);
+    return TestClock.today().plusDays(600);
   }
 
   private void checkPage(boolean looks, Page page, String name) {

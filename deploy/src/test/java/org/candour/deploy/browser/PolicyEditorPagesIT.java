@@ -1,9 +1,11 @@
 package org.candour.deploy.browser;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The policy editor is accessible and suits a phone:")
+@Tag("long")
 class PolicyEditorPagesIT extends AbstractPageSweep {
   private static final String DRAFT = "/p/kent/policy/draft";
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import org.candour.deploy.launch.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,9 +62,9 @@ class PolicyPartsIT extends BrowserTest {
   }
 
   private static void awaitExamples(Page page) {
-    for (int n = 0; n < 60 && page.locator("text=examples are running").count() > 0; n++) {
-      page.waitForTimeout(1000);
-      page.reload();
+    if (page.locator("text=examples are running").count() > 0) {
+      Polling.until(
+          "the examples have run", () -> !page.reload().text().contains("examples are running"));
     }
   }
 

@@ -7,9 +7,11 @@ import com.microsoft.playwright.Page;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("From a referral to a decision")
+@Tag("long")
 class ReferralToDecisionIT extends BrowserTest {
   private static String daysAgo(int count) {
     return BrowserUser.weekdaysAgo(count).toString();

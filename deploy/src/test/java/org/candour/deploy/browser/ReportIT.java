@@ -11,6 +11,7 @@ import java.util.Map;
 import org.apache.poi.xwpf.extractor.XWPFWordExtractor;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("The report for the national Panel")
@@ -128,6 +129,7 @@ class ReportIT extends BrowserTest {
   }
 
   @Test
+  @Tag("long")
   void a_shared_note_is_added_without_scripts_and_read_by_a_member() {
     Page page = pageWithoutJavaScript();
     BrowserUser user = new BrowserUser(page, "dudley");

@@ -16,12 +16,14 @@ import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * No bundled policy sets a retention period, so the test sets one in a draft and uses a sandbox.
  */
 @DisplayName("On the pages a case that is past its retention period")
+@Tag("long")
 class RetentionIT extends BrowserTest {
   private static final String MK = "/partnerships/mk-together";
   private static final Map<String, String> FACTS =

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import org.candour.deploy.launch.DatabaseClient;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts transactions. {@code AssessmentCountTest} in the core counts the assessments. */
 @DisplayName("To record a step and show the case again")
+@Tag("long")
 class TransactionCountIT extends BrowserTest {
 
   private static final int MOST = 5;

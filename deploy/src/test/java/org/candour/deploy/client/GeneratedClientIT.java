@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @DisplayName("An API client generated from the OpenAPI specification")
 @ExtendWith(SharedService.class)
+@Tag("long")
 class GeneratedClientIT {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Path PROGRAMS = Path.of("src/test/resources/client");
@@ -82,7 +83,6 @@ class GeneratedClientIT {
     assertThat(read.get("limits").toString()).contains("office is closed");
   }
 
-  @Tag("long")
   @Test
   void as_served_is_generated_without_warnings_and_refers_and_reads_a_case() throws Exception {
     GeneratedClient served = client(description());

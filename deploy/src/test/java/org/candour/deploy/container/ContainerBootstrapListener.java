@@ -1,59 +1,78 @@
 package org.candour.deploy.container;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.candour.deploy.Bootstrap;
 import org.candour.deploy.Installation;
+import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.launch.ProcessScopedResource;
+import org.candour.deploy.launch.SeededDemo;
+import org.candour.deploy.launch.TestClock;
 import org.candour.deploy.settings.LauncherSettings;
 import org.candour.deploy.settings.StartupException;
-import org.junit.platform.launcher.LauncherSession;
-import org.junit.platform.launcher.LauncherSessionListener;
+import org.jboss.arquillian.container.test.api.Deployment;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Starts the database once for all in-container tests, using the launcher's code, and passes the
- * settings to their server. Settings given to the tests apply, so {@code -Dcandour.db.url=...} runs
- * them against another database.
+ * Starts a demo's database before the first Arquillian test, using the launcher's code, and passes
+ * the settings to Arquillian's server.
  */
-public final class ContainerBootstrapListener implements LauncherSessionListener {
-  private static final ProcessScopedResource<Bootstrap> GROUND =
-      new ProcessScopedResource<>(
-          () -> bootstrap(Path.of(System.getProperty("candour.test.dist"))));
+public final class ContainerBootstrapListener implements TestExecutionListener {
+  private static final ProcessScopedResource<Bootstrap> BOOTSTRAP =
+      new ProcessScopedResource<>(ContainerBootstrapListener::bootstrap);
+
+  /** Returns a setting that the server was given. */
+  public static String setting(String name) {
+    return BOOTSTRAP.get().applicationProperties().get(name);
+  }
 
   @Override
-  public void launcherSessionOpened(LauncherSession session) {
-    if (System.getProperty("candour.test.dist") != null) {
-      GROUND.get();
+  public void executionStarted(TestIdentifier test) {
+    if (test.getSource().orElse(null) instanceof ClassSource source
+        && deploys(source.getJavaClass())) {
+      BOOTSTRAP.get();
     }
   }
 
-  private static Bootstrap bootstrap(Path dist) {
+  private static boolean deploys(Class<?> test) {
+    return Stream.of(test.getMethods())
+        .anyMatch(method -> method.isAnnotationPresent(Deployment.class));
+  }
+
+  private static Bootstrap bootstrap() {
+    Path home = SeededDemo.copy("container-home");
     Properties properties = new Properties();
-    properties.putAll(System.getProperties());
-    properties.setProperty(
-        "candour.home", Path.of("target/it", "container-home-" + UUID.randomUUID()).toString());
+    properties.putAll(TestClock.settings());
+    properties.setProperty("candour.home", home.toString());
     try {
       Bootstrap bootstrap =
           Bootstrap.prepare(
-              new LauncherSettings(properties, System.getenv()), Installation.in(dist));
-      handOver(bootstrap.applicationProperties(), bootstrap.home().folder());
+              new LauncherSettings(properties, System.getenv()),
+              Installation.in(Path.of(System.getProperty("candour.test.dist"))));
+      handOver(bootstrap, home);
       return bootstrap;
     } catch (StartupException e) {
       throw new IllegalStateException(e.getMessage(), e);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
-  private static void handOver(Map<String, String> settings, Path home) {
-    settings.forEach(System::setProperty);
-    System.setProperty(
-        "candour.test.server-options",
-        settings.entrySet().stream()
-            .map(setting -> "-D" + setting.getKey() + "=" + setting.getValue())
-            .collect(Collectors.joining(" "))
-            .replace("&", "&amp;")); // it is inserted into arquillian.xml without escaping
-    System.setProperty("candour.test.runtime", home.resolve("server/runtime").toString());
+  /** Arquillian splits its options at spaces, so it gets the relative path of an argument file. */
+  private static void handOver(Bootstrap bootstrap, Path home) throws IOException {
+    List<String> options = new ArrayList<>(JavaCommand.FAST_STARTUP);
+    bootstrap
+        .applicationProperties()
+        .forEach((name, value) -> options.add("\"-D" + name + "=" + value + "\""));
+    Files.write(home.resolve("server-options"), options);
+    System.setProperty("candour.test.container-home", home.toString());
   }
 }

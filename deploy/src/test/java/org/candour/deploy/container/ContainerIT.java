@@ -25,11 +25,13 @@ import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.arquillian.test.api.ArquillianResource;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @DisplayName("Inside the server")
 @ExtendWith(ArquillianExtension.class)
+@Tag("long")
 class ContainerIT {
   @Inject private DataSource dataSource;
   @Inject private DemoSeeder seeder;

@@ -6,9 +6,9 @@ import static org.candour.deploy.crawl.Role.REFERRER;
 import static org.candour.deploy.crawl.Role.UNIT;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.time.Instant;
 import java.time.Month;
 import java.time.temporal.ChronoUnit;
+import org.candour.deploy.launch.TestClock;
 import org.candour.domain.time.ReportPeriod;
 
 /** Stores the canaries that are outside a case: agenda items, a public meeting and a matter. */
@@ -47,7 +47,7 @@ record CanaryBusiness(CanaryCase subject) {
                         voter.path("person").asText(), voter.path("seat").asText(), "aye"))
             .toList(),
         item.path("votingRule").asText().contains("not set") ? "'result': 'carried'," : "",
-        Instant.now().truncatedTo(ChronoUnit.MICROS));
+        TestClock.now().truncatedTo(ChronoUnit.MICROS));
   }
 
   /** The referrer, who sits on another body, raises an item for this one's next meeting. */

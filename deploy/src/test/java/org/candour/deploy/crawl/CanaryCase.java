@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.candour.deploy.launch.TestClock;
 
 /**
  * One case that is filled with canary words, with a user for each role and a client for them.
@@ -140,7 +141,7 @@ final class CanaryCase {
   }
 
   static LocalDate day(int fromToday) {
-    return LocalDate.now(TenantTestData.LONDON).plusDays(fromToday);
+    return TestClock.today().plusDays(fromToday);
   }
 
   /** Adds a value for a URL parameter, under the name that {@link CanaryRoutes} uses. */

@@ -2,9 +2,9 @@ package org.candour.deploy.crawl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.Base64;
 import java.util.UUID;
+import org.candour.deploy.launch.TestClock;
 
 /** Imports a past review with a plan, and removes one of its actions. */
 record CanaryHistory(CanaryCase subject) {
@@ -31,8 +31,7 @@ record CanaryHistory(CanaryCase subject) {
     String reference = "Old " + UUID.randomUUID();
     String reviews =
         "Reference,Date referred,Title\n%s,%s,%s"
-            .formatted(
-                reference, LocalDate.now(TenantTestData.LONDON), subject.text(Canary.PAST_REVIEW));
+            .formatted(reference, TestClock.today(), subject.text(Canary.PAST_REVIEW));
     String plan =
         "Review,Recommendation,Action\n%1$s,%2$s,%3$s\n%1$s,,%4$s"
             .formatted(

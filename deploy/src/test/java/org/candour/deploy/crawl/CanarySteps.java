@@ -18,6 +18,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.candour.deploy.launch.Polling;
+import org.candour.deploy.launch.TestClock;
 
 /** The parts of a review that are the same in every framework, each storing its canaries. */
 final class CanarySteps {
@@ -115,7 +116,7 @@ final class CanarySteps {
     complete(
         step,
         "'basis': 'report', 'happened': '"
-            + Instant.now()
+            + TestClock.now()
             + "', 'agency': '"
             + otherAgency
             + "', 'answer': '"
@@ -222,7 +223,7 @@ final class CanarySteps {
   void callMeeting(String body, String step, String overrideReason) {
     String meetings = subject.api() + "/bodies/" + body + "/meetings";
     String call = "{'startsAt': '%s', 'mode': 'remote'}";
-    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    Instant now = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
     subject.remember("body", body);
     subject.remember("step", step);
     subject.remember("meeting", subject.post(UNIT, meetings, call, now).path("meeting").asText());

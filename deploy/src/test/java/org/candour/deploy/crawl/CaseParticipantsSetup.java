@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.deploy.launch.TestClock;
 
 /**
  * Creates, through the REST API, the people connected with one case: a new appointee invited to an
@@ -83,7 +84,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
   private String closed() {
     String days = base + "/closure-days";
     String known = TenantTestData.get(cast.unit(), days).toString();
-    LocalDate day = LocalDate.now(TenantTestData.LONDON).plusDays(200);
+    LocalDate day = TestClock.today().plusDays(200);
     while (day.getDayOfWeek().getValue() > 5 || known.contains(day.toString())) {
       day = day.plusDays(1);
     }
@@ -128,7 +129,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
                 + "', 'kind': 'agency', 'agency': '"
                 + agency
                 + "', 'from': '"
-                + LocalDate.now(TenantTestData.LONDON)
+                + TestClock.today()
                 + "'}");
     String invited =
         now.path("people").findParents("invited").stream()
@@ -172,7 +173,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
                 + "', 'kind': 'agency', 'agency': '"
                 + agency
                 + "', 'from': '"
-                + LocalDate.now(TenantTestData.LONDON)
+                + TestClock.today()
                 + "'}");
     for (JsonNode listedPerson : now.path("people")) {
       if (listedPerson.path("person").asText().equals(person)) {
@@ -201,10 +202,7 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
                 all.put("give-access:person", person);
                 all.put("refuse-access:person", person);
               } else {
-                say(
-                    "give-access",
-                    person,
-                    ", 'until': '" + LocalDate.now(TenantTestData.LONDON).plusDays(9) + "'");
+                say("give-access", person, ", 'until': '" + TestClock.today().plusDays(9) + "'");
               }
               all.put("end-access:person", person);
             });

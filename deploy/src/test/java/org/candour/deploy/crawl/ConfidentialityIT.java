@@ -2,8 +2,6 @@ package org.candour.deploy.crawl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.icegreen.greenmail.util.GreenMail;
-import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.Part;
@@ -21,15 +19,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
-import org.candour.deploy.launch.Polling;
-import org.candour.deploy.launch.RunningService;
+import org.candour.deploy.launch.MailingDemo;
+import org.candour.deploy.launch.TestScope;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * The canary test: within a partnership, users see only what their task needs.
@@ -38,33 +34,23 @@ import org.junit.jupiter.api.TestMethodOrder;
  * reads pages, API operations, downloads and searches, and the words that it receives are compared
  * with the table in {@link Canary}, for leaks and for text that is wrongly hidden.
  *
- * <p>To keep the build short, each role reads every route in one scenario, and the main channels in
- * the others.
+ * <p>{@code deploy/test} plays one scenario, in which an asked agency reads every route and the
+ * other roles the main channels. {@code deploy/test whole} plays them all.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ConfidentialityIT {
-  /** Runs after the scenarios, which have JUnit's default order. */
-  private static final int LAST = Integer.MAX_VALUE;
-
-  /** {@code deploy/test whole}: every role reads every route in every scenario. */
-  private static final boolean EXHAUSTIVE =
-      !System.getProperty("candour.walk", "once").equals("once");
-
   private final Set<String> answered = new HashSet<>();
   private final List<CanaryCase> cases = new ArrayList<>();
-  private GreenMail mailServer;
-  private RunningService service;
+  private final List<String> differences = new ArrayList<>();
+  private MailingDemo demo;
   private CanaryScenarios scenarios;
   private List<CrawlEndpoint> routes;
 
   @BeforeAll
-  void start_the_service_with_a_mail_server() throws Exception {
-    mailServer = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
-    mailServer.start();
-    service = RunningService.withMail("canary-home", mailServer.getSmtp().getPort());
+  void playScenarios() throws Exception {
+    demo = MailingDemo.start("canary-home");
     HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    DemoSignInClient door = DemoSignInClient.of(http, service.baseUrl());
+    DemoSignInClient door = DemoSignInClient.of(http, demo.service().baseUrl());
     scenarios = new CanaryScenarios(new DemoUsers(door));
     CrawlRequest specification = new CrawlRequest("", "GET", "/api/openapi", "", "", Map.of());
     String openApi = CrawlUser.notSignedIn(door, new SharedCookieJar()).send(specification).body();
@@ -73,49 +59,43 @@ class ConfidentialityIT {
                 OpenApiEndpointReader.of(openApi).operations().stream(),
                 PageRouteScanner.ofPages().stream())
             .toList();
+    playMkTogether();
+    if (TestScope.WHOLE) {
+      crawl(scenarios.auditOfCaseFiles());
+      crawl(scenarios.selfAssessment());
+      crawl(scenarios.published());
+      playDudley();
+      crawl(scenarios.stockport());
+      crawl(scenarios.kent());
+      crawl(scenarios.kentBeforeThePanel());
+      crawl(scenarios.fromTemplate());
+      crawl(scenarios.withReviewers());
+      crawl(scenarios.schools());
+      crawl(scenarios.sandbox());
+    }
   }
 
   @AfterAll
-  void stop_them() {
-    service.close();
-    mailServer.stop();
+  void stopDemo() {
+    demo.close();
   }
 
-  @Test
-  void in_mk_together() {
+  private void playMkTogether() {
     CanaryCase mk = scenarios.mkTogether();
-    new CanaryLearning(mk).surveyComment(new DatabaseClient(service.home()));
-    crawl(mk, mk.roles().toArray(Role[]::new));
+    new CanaryLearning(mk).surveyComment(new DatabaseClient(demo.service().home()));
+    crawl(mk);
     assertThat(List.of(Canary.SUBJECT_NAME, Canary.RELATIVE_NAME, Canary.MEETING_VENUE))
         .as("on the front sheet")
         .allMatch(canary -> mk.disclosures().hasRead(Role.DECIDER, canary, CanaryCrawl.PACK_PDF));
   }
 
-  @Test
-  void in_an_audit_of_case_files() {
-    CanaryCase audit = scenarios.auditOfCaseFiles();
-    crawl(audit, audit.roles().toArray(Role[]::new));
-  }
-
-  @Test
-  void in_a_self_assessment() {
-    CanaryCase audit = scenarios.selfAssessment();
-    crawl(audit, audit.roles().toArray(Role[]::new));
-  }
-
-  @Test
-  void after_a_review_is_published() {
-    crawl(scenarios.published(), Role.UNIT);
-  }
-
-  @Test
-  void in_dudley() {
+  private void playDudley() {
     CanaryCase dudley = scenarios.dudley();
     List<Role> agencies = List.of(Role.REFERRER, Role.RESPONDENT, Role.DRAFTER);
     assertThat(agencies).as("before the notice").noneMatch(role -> readsOutcome(dudley, role));
     new CanarySteps(dudley).complete("others-informed");
     assertThat(agencies).as("after the notice").allMatch(role -> readsOutcome(dudley, role));
-    crawl(dudley, Role.ENDORSER);
+    crawl(dudley);
   }
 
   /** The outcome is an option of the framework, so it has no canary word. */
@@ -125,66 +105,24 @@ class ConfidentialityIT {
         .anyMatch(json -> json.contains('"' + subject.id("option") + '"'));
   }
 
-  @Test
-  void in_stockport() {
-    crawl(scenarios.stockport());
-  }
-
-  @Test
-  void in_kent() {
-    crawl(scenarios.kent(), Role.ARBITER, Role.UNDECLARED);
-  }
-
-  @Test
-  void in_kent_before_the_review_reaches_the_panel() {
-    crawl(scenarios.kentBeforeThePanel());
-  }
-
-  @Test
-  void in_a_partnership_opened_from_a_template() {
-    crawl(scenarios.fromTemplate(), Role.UNIT, Role.RESPONDENT, Role.OPERATOR);
-  }
-
-  @Test
-  void between_the_reviewers_of_two_reviews() {
-    crawl(
-        scenarios.withReviewers(),
-        Role.AUTHOR,
-        Role.REPLACED_AUTHOR,
-        Role.OTHER_AUTHOR,
-        Role.FAMILY_CONTACT);
-  }
-
-  @Test
-  void between_schools_of_one_agency() {
-    crawl(scenarios.schools(), Role.DRAFTER);
-  }
-
-  @Test
-  void in_a_sandbox_with_blind_steps_and_manager_approval() {
-    crawl(scenarios.sandbox(), Role.BLIND_READER, Role.MANAGER, Role.ACCESS_APPROVER);
-  }
-
-  /** The given roles read every route, and the others the main channels. */
-  private void crawl(CanaryCase subject, Role... everywhere) {
+  private void crawl(CanaryCase subject) {
     cases.add(subject);
 
-    Set<Role> thorough = EXHAUSTIVE ? subject.roles() : Set.of(everywhere);
+    Set<Role> thorough = TestScope.WHOLE ? subject.roles() : Set.of(Role.RESPONDENT);
     List<CrawlEndpoint> main = readRoutes().filter(CanaryRoutes::isMainChannel).toList();
     boolean readsPolicy = !subject.ids("draft").isEmpty();
     List<CrawlEndpoint> read =
         readRoutes()
             .filter(route -> readsPolicy || !CanaryRoutes.isCaseIndependent(route))
             .toList();
-    List<String> differences =
-        new CanaryCrawl(subject, answered).run(role -> thorough.contains(role) ? read : main);
-    System.out.printf(
-        "Confidentiality in %s: %d roles, %d canaries, %d requests, %d differences%n",
-        subject.id("partnership"),
-        subject.roles().size(),
-        subject.disclosures().storedCanaries().size(),
-        subject.requests(),
-        differences.size());
+    String scenario = subject.id("partnership") + " " + subject.id("reference") + ": ";
+    new CanaryCrawl(subject, answered)
+        .run(role -> thorough.contains(role) ? read : main)
+        .forEach(difference -> differences.add(scenario + difference));
+  }
+
+  @Test
+  void each_role_reads_what_the_table_says_and_nothing_else() {
     assertThat(String.join("\n", differences)).isEmpty();
   }
 
@@ -193,7 +131,7 @@ class ConfidentialityIT {
   }
 
   @Test
-  @Order(LAST)
+  @Tag("long")
   void every_canary_is_stored_and_every_role_is_played() {
     Set<Canary> stored = EnumSet.noneOf(Canary.class);
     Set<Role> played = EnumSet.noneOf(Role.class);
@@ -207,7 +145,7 @@ class ConfidentialityIT {
 
   /** A route that refuses every role has been requested wrongly, and has proved nothing. */
   @Test
-  @Order(LAST)
+  @Tag("long")
   void every_route_about_cases_answers_at_least_one_role() {
     Stream<String> aboutCases =
         readRoutes()
@@ -237,18 +175,10 @@ class ConfidentialityIT {
   }
 
   @Test
-  @Order(LAST)
   void emails_contain_no_stored_text_except_where_a_meeting_is() throws Exception {
-    DatabaseClient database = new DatabaseClient(service.home());
-    String skipTheBatchingDelay =
-        "update candour.outbox set put_at = put_at - interval 15 minute,"
-            + " next_at = next_at - interval 15 minute where state = 'waiting'";
-    assertThat(database.query(skipTheBatchingDelay)).isEmpty();
-    String due =
-        "select count(*) from candour.outbox where state = 'waiting' and next_at < utc_timestamp()";
-    Polling.until("the emails are sent", () -> database.query(due).equals("0"));
+    demo.sendWaitingMail();
     StringBuilder emails = new StringBuilder();
-    for (MimeMessage email : mailServer.getReceivedMessages()) {
+    for (MimeMessage email : demo.received()) {
       emails.append(email.getSubject()).append('\n').append(textOf(email));
     }
     assertThat(emails).contains("Action needed");
@@ -271,9 +201,8 @@ class ConfidentialityIT {
   }
 
   @Test
-  @Order(LAST)
   void the_log_contains_no_stored_text() {
-    String log = service.log();
+    String log = demo.service().log();
     assertThat(cases).isNotEmpty().flatMap(c -> c.disclosures().canariesIn(log)).isEmpty();
   }
 }

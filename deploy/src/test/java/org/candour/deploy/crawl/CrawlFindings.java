@@ -1,18 +1,16 @@
 package org.candour.deploy.crawl;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
+import org.candour.deploy.launch.Polling;
 
 /** Collects the violations that a crawl found and counts its requests. */
 final class CrawlFindings {
   private static final int TOO_OFTEN = 429;
-  private static final Duration PAUSE = Duration.ofSeconds(7);
 
   private static final int SHOWN = 60;
 
@@ -33,12 +31,8 @@ final class CrawlFindings {
 
   /** Retries a rate-limited request, because that response says nothing about isolation. */
   private static CrawlResponse sendWithRetry(CrawlUser who, CrawlRequest ask) {
-    CrawlResponse answer = who.send(ask);
-    for (int i = 0; i < 5 && answer.status() == TOO_OFTEN; i++) {
-      LockSupport.parkNanos(PAUSE.toNanos());
-      answer = who.send(ask);
-    }
-    return answer;
+    return Polling.until(
+        "the rate limit allows it", () -> who.send(ask), answer -> answer.status() != TOO_OFTEN);
   }
 
   void add(String what, CrawlUser who, CrawlRequest ask, String answer) {

@@ -1,10 +1,10 @@
 package org.candour.deploy.crawl;
 
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.deploy.crawl.TenantTestData.SetupScript;
+import org.candour.deploy.launch.TestClock;
 
 /** The setup scripts for the partnerships in the crawl. */
 final class CrawlSetupScripts {
@@ -38,7 +38,7 @@ final class CrawlSetupScripts {
 
   static SetupScript dudley() {
     String happened =
-        "'basis': 'report', 'happened': '" + Instant.now().minus(Duration.ofDays(14)) + "'";
+        "'basis': 'report', 'happened': '" + TestClock.now().minus(Duration.ofDays(14)) + "'";
     return new SetupScript(
         "dudley",
         "{'type': 'child-rapid-review', 'agency': 'icb', 'facts': {'abuse': 'known', 'child-name':"
@@ -69,7 +69,7 @@ final class CrawlSetupScripts {
   /** The third partnership, whose framework asks for things that the others do not. */
   static SetupScript kent() {
     String happened =
-        "'basis': 'report', 'happened': '" + Instant.now().minus(Duration.ofDays(2)) + "'";
+        "'basis': 'report', 'happened': '" + TestClock.now().minus(Duration.ofDays(2)) + "'";
     return new SetupScript(
         "kent",
         "{'type': 'rapid-review', 'agency': 'county-council', 'facts': {'panel-notified': true,"

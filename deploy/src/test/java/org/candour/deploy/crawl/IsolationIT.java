@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.candour.deploy.crawl.OwnTenantCrawl.Tenant;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
+import org.candour.deploy.launch.TestScope;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -57,7 +58,9 @@ class IsolationIT {
   }
 
   private static final Depth DEPTH =
-      Depth.valueOf(System.getProperty("candour.walk", "once").toUpperCase(Locale.ROOT));
+      Depth.valueOf(
+          System.getProperty("candour.walk", TestScope.WHOLE ? "both" : "once")
+              .toUpperCase(Locale.ROOT));
   private static final boolean WHOLE = DEPTH == Depth.WHOLE;
 
   private RunningService service;

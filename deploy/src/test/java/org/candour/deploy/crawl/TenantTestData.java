@@ -7,7 +7,6 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
-import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,8 +24,8 @@ import java.util.stream.Stream;
 import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.config.BundledFrameworks;
 import org.candour.deploy.launch.Polling;
+import org.candour.deploy.launch.TestClock;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 
 /**
@@ -37,7 +36,6 @@ import org.candour.proof.ByteString;
  */
 record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Set<String> marks) {
   private static final ObjectMapper JSON = new ObjectMapper();
-  static final ZoneId LONDON = ZoneId.of("Europe/London");
 
   /** A letterhead whose logo is a PNG image of one pixel. */
   static final String LETTERHEAD =
@@ -92,7 +90,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     post(unit, base + "/letterhead", LETTERHEAD);
     String bodies = base + "/bodies/" + story.body() + "/meetings";
     // starts now, because arrivals cannot be recorded before the day of a meeting
-    Instant starts = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    Instant starts = TestClock.now().truncatedTo(ChronoUnit.SECONDS);
     String meeting =
         bodies
             + "/"
@@ -294,7 +292,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("manual", "true");
     all.put("create", "true");
     all.put("/declare:person", story.unit());
-    all.put("knownAt", Instant.now().toString());
+    all.put("knownAt", TestClock.now().toString());
     all.put("mode", "remote");
     all.put("reason", "A few words.");
     for (String day : new String[] {"startsAt", "on", "until", "happened"}) {
@@ -331,23 +329,23 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("remove-relative:member", "subject"); // refused, so that the relative remains
     all.put("getDeadlinesSheet:due", "all");
     all.put("getActionsSheet:which", "open");
-    all.put("getFiguresSheet:to", "2026-12-31");
+    all.put("getFiguresSheet:to", TestClock.today().toString());
     all.put("which", "0123456789abcdef"); // matches no session, so the crawl signs no user out
     all.put("later", "yes");
     all.put("only", "here");
     all.put("getCaseParts:only", "facts,steps,next,obligations,meetings,papers,names");
     all.put("form", "kept");
     all.put("appoint:kind", "agency");
-    all.put("give-access:until", LocalDate.now(LONDON).plusDays(9).toString());
-    all.put("day", LocalDate.now(LONDON).toString());
+    all.put("give-access:until", TestClock.today().plusDays(9).toString());
+    all.put("day", TestClock.today().toString());
     all.put("on-day", "2");
     all.put("on-month", "2");
     all.put("on-year", "2026");
     all.put("after", "0");
     all.put("from", "2026-01-01");
-    all.put("compare:to", "2026-12-31");
-    all.put("listReviews:to", "2026-12-31");
-    all.put("drawSample:to", "2026-12-31");
+    all.put("compare:to", TestClock.today().toString());
+    all.put("listReviews:to", TestClock.today().toString());
+    all.put("drawSample:to", TestClock.today().toString());
     all.put("size", "1");
     all.put("seed", "walked");
     all.put("concept", "rapid review");
@@ -429,7 +427,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
    */
   private static String done(CrawlUser unit, String base, JsonNode duty) {
     String days = duty.path("done").findValuesAsText("happened").toString();
-    LocalDate free = LocalDate.now(LONDON);
+    LocalDate free = TestClock.today();
     while (days.contains(free.toString())) {
       free = free.minusDays(1);
     }
@@ -446,7 +444,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
 
   /** Creates an overdue action, so that there is an owner to remind. */
   private static void anAction(CrawlUser unit, String aCase, String agency, String mark) {
-    String past = "'" + LocalDate.now(LONDON).minusDays(1) + "'";
+    String past = "'" + TestClock.today().minusDays(1) + "'";
     post(
         unit,
         aCase + "/entries",
@@ -611,7 +609,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   private static void someLearning(
       CrawlUser unit, String base, String aCase, String mark, Map<String, String> all) {
     String start = "{'review': 'review-1', 'namesChecked': true, 'do': ";
-    String day = LocalDate.now(LONDON).toString();
+    String day = TestClock.today().toString();
     post(
         unit,
         aCase + "/learning",
@@ -689,7 +687,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   private static void aPastReview(
       CrawlUser unit, String base, String mark, Map<String, String> all) {
     String type = all.getOrDefault("type", "");
-    String reviews = "Reference,Date referred\n" + mark + "," + LocalDate.now(LONDON);
+    String reviews = "Reference,Date referred\n" + mark + "," + TestClock.today();
     post(unit, base + "/history/import/reviews", CanaryHistory.request(reviews, type));
     post(
         unit,
@@ -724,7 +722,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
                 + "', 'period-date': '"
                 + period
                 + "-01', 'report-due': '"
-                + LocalDate.now(LondonTime.LONDON).plusMonths(1)
+                + TestClock.today().plusMonths(1)
                 + "'}}");
     JsonNode sections = get(unit, report).path("sections");
     sections.forEach(
@@ -836,7 +834,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
                 + "', "
                 + answers
                 + ": '"
-                + LocalDate.now(LONDON).plusDays(30)
+                + TestClock.today().plusDays(30)
                 + "'}}")
         .path("reference")
         .asText();
@@ -966,7 +964,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("close-item:to", all.get("body"));
     all.put("put-motion:result", "carried");
     if (get(unit, base + "/bodies").findValuesAsText("body").contains(CanaryRoutes.PUBLIC_BODY)) {
-      String call = "{'startsAt': '" + LocalDate.now(LONDON).plusDays(40) + "', 'mode': 'in-room'}";
+      String call = "{'startsAt': '" + TestClock.today().plusDays(40) + "', 'mode': 'in-room'}";
       JsonNode called =
           post(unit, base + "/bodies/" + CanaryRoutes.PUBLIC_BODY + "/meetings", call);
       for (String where : List.of("{meeting}/public", "searchPublicMeeting")) {

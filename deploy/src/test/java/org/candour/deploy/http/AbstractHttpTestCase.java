@@ -3,17 +3,15 @@ package org.candour.deploy.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.deploy.browser.BrowserTest;
+import org.candour.deploy.launch.TestClock;
 
 /** The base class of HTTP-level tests, which call the shared running service without a browser. */
 abstract class AbstractHttpTestCase extends BrowserTest {
   static final String MK = "/partnerships/mk-together";
-  static final ZoneId LONDON = ZoneId.of("Europe/London");
 
   static RawHttpResponse raw(String head) {
     return RawHttpResponse.send(baseUrl(), head, "");
@@ -74,7 +72,7 @@ abstract class AbstractHttpTestCase extends BrowserTest {
         done(
             team,
             MK + "/bodies/lcrp/meetings",
-            "{'startsAt': '" + LocalDate.now(LONDON).plusDays(1) + "', 'mode': 'in-room'}");
+            "{'startsAt': '" + TestClock.today().plusDays(1) + "', 'mode': 'in-room'}");
     String meeting = last(called.header("Location").orElseThrow());
     RawHttpResponse listed =
         done(

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.api.ApiApplication;
+import org.candour.deploy.launch.TestScope;
 import org.candour.web.WebApplication;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,9 @@ class AttacksIT extends AbstractHttpTestCase {
           "1 AND SLEEP(5)",
           "\"`´’");
 
+  private static final List<String> WRONG_TOKENS =
+      List.of("csrf=" + "0".repeat(48), "", "a=b", "csrf=", "csrf=x&csrf=y");
+
   // --- cross-site request forgery ---
 
   @Test
@@ -61,7 +65,7 @@ class AttacksIT extends AbstractHttpTestCase {
       String path = form.with(anything());
       // A survey uses no cookie: the secret in its link is its token, and this one is wrong.
       int refused = path.startsWith("/survey/") ? 410 : 403;
-      for (String body : List.of("", "a=b", "csrf=", "csrf=" + "0".repeat(48), "csrf=x&csrf=y")) {
+      for (String body : TestScope.WHOLE ? WRONG_TOKENS : WRONG_TOKENS.subList(0, 1)) {
         assertPage(refused, sent(team, path, body), form);
       }
       assertPage(refused, sent(new RawHttpUser(baseUrl()), path, "csrf=" + team.token()), form);
@@ -353,7 +357,7 @@ class AttacksIT extends AbstractHttpTestCase {
     assertTrue(routes.size() >= 8, routes::toString);
     for (DiscoveredRoutes.Route route : routes) {
       for (String parameter : route.query()) {
-        for (String sql : SQL) {
+        for (String sql : TestScope.WHOLE ? SQL : SQL.subList(0, 1)) {
           assertSilent(team, route.with(parts), parameter, sql);
         }
       }

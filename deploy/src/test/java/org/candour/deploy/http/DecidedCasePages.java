@@ -4,7 +4,7 @@ import static org.candour.deploy.http.AbstractHttpTestCase.done;
 import static org.candour.deploy.http.AbstractHttpTestCase.last;
 
 import java.time.Duration;
-import java.time.Instant;
+import org.candour.deploy.launch.TestClock;
 
 /**
  * Test fixture: the pages of a case and of the meeting that decided it, quorate or not.
@@ -16,7 +16,7 @@ record DecidedCasePages(String aCase, String meeting, String item) {
 
   /** Creates the case in one partnership, answering every text question with this text. */
   static DecidedCasePages in(RawHttpUser dudley, String words) {
-    String then = Instant.now().minus(Duration.ofDays(14)).toString();
+    String then = TestClock.now().minus(Duration.ofDays(14)).toString();
     String happened = "'basis': 'report', 'happened': '" + then + "'";
     String w = "'" + words + "'";
     RawHttpResponse made =
@@ -40,7 +40,7 @@ record DecidedCasePages(String aCase, String meeting, String item) {
             + happened
             + "}");
     String body = DUDLEY + "/bodies/rapid-review-meeting/meetings";
-    String starts = Instant.now().toString();
+    String starts = TestClock.now().toString();
     RawHttpResponse called = done(dudley, body, "{'startsAt': '" + starts + "', 'mode': 'remote'}");
     String meeting = last(called.header("Location").orElseThrow());
     String entries = body + "/" + meeting + "/entries";
@@ -64,7 +64,7 @@ record DecidedCasePages(String aCase, String meeting, String item) {
         "{'do': 'decide-item', 'item': '"
             + AbstractHttpTestCase.item(raw)
             + "', 'option': 'none', 'basis': 'report', 'happened': '"
-            + Instant.now()
+            + TestClock.now()
             + "', 'answers': {'facts-reviewed': "
             + w
             + ", 'immediate-danger': false, 'immediate-action': "

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.deploy.launch.TestClock;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -295,7 +295,7 @@ class HttpBoundaryIT extends AbstractHttpTestCase {
     RawHttpResponse today =
         team.api(
             "GET",
-            "/partnerships/mk-together/cases/" + reference + "?knownAt=" + LocalDate.now(LONDON),
+            "/partnerships/mk-together/cases/" + reference + "?knownAt=" + TestClock.today(),
             "");
     assertEquals(200, today.status(), today::toString);
     RawHttpResponse early =

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.SharedService;
 import org.hawkular.agent.prometheus.text.TextPrometheusMetricDataParser;
 import org.hawkular.agent.prometheus.types.Counter;
@@ -80,12 +81,12 @@ class MonitoringIT extends AbstractHttpTestCase {
   void finds_the_request_id_that_a_user_quotes_in_the_log() throws Exception {
     RawHttpUser team = businessUnit();
     String missing = "/p/mk-together/cases/MK-1999-0001";
-    RawHttpResponse page = team.get(missing);
-    if (logged(page.header("X-Request-Id").orElseThrow()).isEmpty()) {
-      // Only so many client errors are logged each minute, and other tests may have used them up.
-      Thread.sleep(61_000 - System.currentTimeMillis() % 60_000);
-      page = team.get(missing);
-    }
+    // Only so many client errors are logged each minute, and other tests may have used them up.
+    RawHttpResponse page =
+        Polling.until(
+            "a client error is logged",
+            () -> team.get(missing),
+            response -> !logged(response.header("X-Request-Id").orElseThrow()).isEmpty());
     String id = page.header("X-Request-Id").orElseThrow();
     assertSays(404, "Reference: " + id + ".", page);
     List<String> messages = logged(id).stream().map(line -> line.path("message").asText()).toList();
@@ -131,13 +132,15 @@ class MonitoringIT extends AbstractHttpTestCase {
   }
 
   /** Returns the log lines of a request. Each line is a JSON object. */
-  private static List<JsonNode> logged(String id) throws IOException {
+  private static List<JsonNode> logged(String id) {
     Path log = SharedService.get().home().resolve("server/server.0.log");
     try (Stream<String> lines = Files.lines(log)) {
       return lines
           .map(MonitoringIT::json)
           .filter(line -> line.path("request").asText().equals(id))
           .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.candour.deploy.launch.TestScope;
 import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * different walk.
  */
 class PolicyEditorWalkIT extends AbstractHttpTestCase {
-  private static final int STEPS = Integer.getInteger("candour.editor.steps", 10);
+  private static final int STEPS =
+      Integer.getInteger("candour.editor.steps", TestScope.WHOLE ? 30 : 10);
   private static final long SEED = Long.getLong("candour.editor.seed", 1);
   private static final Map<String, Integer> USED = new ConcurrentHashMap<>();
 
@@ -34,6 +37,7 @@ class PolicyEditorWalkIT extends AbstractHttpTestCase {
           dudley      | sunita-bains  | {'template': 'children'}
           kent        | colm-rafferty | {'template': 'children-and-adults'}
           """)
+  @Tag("long")
   void a_framework_survives_any_forms(String partnership, String person, String beginning) {
     RawHttpUser user = RawHttpUser.signedIn(baseUrl(), person).waitingForRateLimits();
     try (WalkedDraft draft = new WalkedDraft(user, partnership, beginning)) {

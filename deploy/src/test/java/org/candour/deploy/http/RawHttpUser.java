@@ -5,15 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.deploy.launch.Polling;
 
 /**
  * A test client that reads pages and submits forms without a browser, and so can send arbitrary
@@ -36,8 +35,12 @@ final class RawHttpUser {
   static RawHttpUser signedIn(URI service, String person) {
     RawHttpUser caller = new RawHttpUser(service);
     caller.get("/sign-in");
-    caller.bearer = caller.post("/sign-in/people/token", "person", person).body().strip();
-    assertEquals(303, caller.post("/sign-in", "person", person).status());
+    caller.bearer =
+        retryingIfRateLimited(() -> caller.post("/sign-in/people/token", "person", person))
+            .body()
+            .strip();
+    assertEquals(
+        303, retryingIfRateLimited(() -> caller.post("/sign-in", "person", person)).status());
     caller.get(
         "/accessibility"); // fetches a new CSRF token: forms opened before sign-in are no longer
     // valid
@@ -55,15 +58,10 @@ final class RawHttpUser {
     return this;
   }
 
-  /** Repeats a request that is rate limited, after the delay that the response asks for. */
+  /** Repeats a request for as long as it is rate limited. */
   static RawHttpResponse retryingIfRateLimited(Supplier<RawHttpResponse> request) {
-    RawHttpResponse response = request.get();
-    for (int retries = 0; response.status() == 429 && retries < 5; retries++) {
-      long seconds = Long.parseLong(response.header("Retry-After").orElseThrow());
-      LockSupport.parkNanos(Duration.ofSeconds(seconds).toNanos());
-      response = request.get();
-    }
-    return response;
+    return Polling.until(
+        "the rate limit allows it", request::get, response -> response.status() != 429);
   }
 
   private RawHttpResponse exchange(String head, String body) {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.candour.deploy.launch.TestClock;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.FormElement;
@@ -31,7 +31,7 @@ class StaleFormsIT extends AbstractHttpTestCase {
                 done(
                         unit,
                         MK + "/bodies/lcrp/meetings",
-                        "{'startsAt': '" + LocalDate.now(LONDON) + "', 'mode': 'in-room'}")
+                        "{'startsAt': '" + TestClock.today() + "', 'mode': 'in-room'}")
                     .header("Location")
                     .orElseThrow());
 
@@ -55,7 +55,7 @@ class StaleFormsIT extends AbstractHttpTestCase {
                 unit,
                 MK + "/matters/section-11-audit",
                 "{'answers': {'title': 'Invented', 'assessments-due': '"
-                    + LocalDate.now(LONDON).plusDays(9)
+                    + TestClock.today().plusDays(9)
                     + "'}}")
             .body()
             .replaceFirst("(?s).*?\"reference\":\"([^\"]+)\".*", "$1");

@@ -7,7 +7,7 @@ import java.util.List;
 /** The start of the command line with which tests run the packaged service and its commands. */
 public final class JavaCommand {
   /** JVM options for a service that starts fast. Peak performance is lower than in production. */
-  static final List<String> FAST_STARTUP =
+  public static final List<String> FAST_STARTUP =
       List.of(
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
@@ -17,7 +17,8 @@ public final class JavaCommand {
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-BytecodeVerificationRemote",
           // a small initial heap is collected dozens of times during startup
-          "-Xms400m",
+          "-Xms768m",
+          "-XX:+UseTransparentHugePages",
           "-XX:MetaspaceSize=256m",
           "-Xmx768m");
 
@@ -29,9 +30,15 @@ public final class JavaCommand {
    * trace when it loads a class during shutdown.
    */
   public static List<String> start() {
+    return with(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+  }
+
+  /** Uses the tests' temporary directory, because the checkout may be inside the system's. */
+  static List<String> with(List<String> options) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.add("-Djava.io.tmpdir=" + System.getProperty("java.io.tmpdir"));
+    command.addAll(options);
     return command;
   }
 

@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -63,7 +62,7 @@ public final class RunningService implements AutoCloseable {
 
   /** Starts a demo in a fresh data directory, with monitoring enabled. */
   public static RunningService start() {
-    Path home = Path.of("target/it", "browser-home-" + UUID.randomUUID());
+    Path home = SeededDemo.copy("demo-home");
     return start(
         home,
         freePort(),
@@ -77,7 +76,7 @@ public final class RunningService implements AutoCloseable {
   public static RunningService withMail(String home, int mails) {
     int port = freePort();
     return start(
-        Path.of("target/it", home + "-" + UUID.randomUUID()),
+        SeededDemo.copy(home),
         port,
         Map.of(
             "CANDOUR_MAIL_HOST",
@@ -115,9 +114,7 @@ public final class RunningService implements AutoCloseable {
   /** Starts the build in this dist directory, which may be an earlier release. */
   public static RunningService start(
       Path dist, Path home, int port, Map<String, String> environment, List<String> options) {
-    List<String> words = new ArrayList<>();
-    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.addAll(options);
+    List<String> words = JavaCommand.with(options);
     words.add("-Dcandour.home=" + home);
     words.add("-Dcandour.port=" + port);
     words.add("-jar");

@@ -15,6 +15,7 @@ public final class TestClock {
   /** A Wednesday morning, later than the stored data of every release. */
   private static final Instant START = Instant.parse("2027-02-10T11:00:00Z");
 
+  private static final String SETTING = "candour.demonstration.clock-offset";
   private static final Duration OFFSET = Duration.between(Instant.now(), START);
 
   private TestClock() {}
@@ -33,6 +34,11 @@ public final class TestClock {
 
   /** Returns the settings that put a demo on this clock. */
   public static Map<String, String> settings() {
-    return Map.of("candour.demonstration.clock-offset", OFFSET.toString());
+    return Map.of(SETTING, OFFSET.toString());
+  }
+
+  /** Returns settings under which a demo records only what is past for every test process. */
+  static Map<String, String> settingsBeforeStart() {
+    return Map.of(SETTING, Duration.between(Instant.now(), START).minusMinutes(30).toString());
   }
 }

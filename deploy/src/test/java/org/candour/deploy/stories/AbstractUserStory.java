@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
  * The base class of end-to-end user stories. Each story is written once and run twice: without and
  * with JavaScript.
  */
+@Tag("long")
 abstract class AbstractUserStory extends BrowserTest {
   private final StoryEffortCounter jobs = new StoryEffortCounter();
   private boolean scripts;
@@ -28,7 +29,6 @@ abstract class AbstractUserStory extends BrowserTest {
   }
 
   @Test
-  @Tag("long")
   void with_scripts_and_without_accessibility_violations() throws Exception {
     scripts = true;
     story();
@@ -53,12 +53,12 @@ abstract class AbstractUserStory extends BrowserTest {
   }
 
   /** Sends the emails left by the demo and by earlier stories. */
-  void sendWaitingMail() throws InterruptedException {
+  void sendWaitingMail() {
     ServiceWithMail.get(scripts).sendWaitingMail();
   }
 
   /** Returns the newest email to this person that contains all these words. */
-  ReceivedEmail mailTo(String person, String... words) throws Exception {
+  ReceivedEmail mailTo(String person, String... words) {
     return ServiceWithMail.get(scripts).to(person, words);
   }
 

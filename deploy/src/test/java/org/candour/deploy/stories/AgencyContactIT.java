@@ -14,9 +14,7 @@ import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 
-@Tag("long")
 @DisplayName("An agency's contact answers what a mail asks")
 class AgencyContactIT extends AbstractUserStory {
   private static final String KNOWN = "answer-what-is-known";

@@ -12,9 +12,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 
-@Tag("long")
 @DisplayName("A chair settles what the panel disagrees on, and confirms the minutes")
 class ChairIT extends AbstractUserStory {
 

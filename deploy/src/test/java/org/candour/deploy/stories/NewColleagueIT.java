@@ -6,10 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.options.SelectOption;
 import java.time.LocalDate;
 import org.candour.deploy.browser.BrowserUser;
+import org.candour.deploy.launch.Polling;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 
-@Tag("long")
 @DisplayName("A new colleague accepts an emailed invitation and finds their work")
 class NewColleagueIT extends AbstractUserStory {
   private static final String JO = "Jo Hartley";
@@ -51,13 +50,11 @@ class NewColleagueIT extends AbstractUserStory {
   }
 
   private String link(String... before) throws Exception {
-    ReceivedEmail letter = mailTo("jo-hartley", "Set up your account with Dudley");
-    long end = System.currentTimeMillis() + 60_000;
-    while (before.length > 0 && letter.has(before)) { // skip the earlier email
-      assertTrue(System.currentTimeMillis() < end, "no newer link");
-      Thread.sleep(1000);
-      letter = mailTo("jo-hartley", "Set up your account with Dudley");
-    }
+    ReceivedEmail letter =
+        Polling.until(
+            "a newer link is sent",
+            () -> mailTo("jo-hartley", "Set up your account with Dudley"),
+            email -> before.length == 0 || !email.has(before));
     assertTrue(letter.has("Dear Jo Hartley"), letter.text());
     return letter.link("/join/");
   }

@@ -13,9 +13,7 @@ import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 
-@Tag("long")
 @DisplayName("A panel member is invited, reads the pack and votes")
 class PanelMemberIT extends AbstractUserStory {
   private static final LocalDate TODAY = BrowserUser.weekdaysAgo(0);

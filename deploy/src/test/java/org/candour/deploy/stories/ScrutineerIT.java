@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.candour.deploy.browser.BrowserUser;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 
-@Tag("long")
 @DisplayName("A scrutineer looks across partnerships, challenges, and agrees")
 class ScrutineerIT extends AbstractUserStory {
 

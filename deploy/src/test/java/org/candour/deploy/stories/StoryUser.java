@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
+import org.candour.deploy.launch.Polling;
 
 /**
  * A simulated user in a separate browser who works only through links, fields and buttons. Page
@@ -24,7 +25,6 @@ import org.candour.deploy.browser.BrowserUser;
  */
 final class StoryUser {
   private static final Set<String> LOOKED_AT = ConcurrentHashMap.newKeySet();
-  private static final long PATIENCE = 90_000;
 
   /**
    * A script that finds the questions in a button's form whose answers changed since the page
@@ -197,19 +197,22 @@ final class StoryUser {
 
   /** Reloads the page until it contains the text, unless it refreshes itself. */
   void waitsFor(String words) {
-    long end = System.currentTimeMillis() + PATIENCE;
-    while (!page.locator("main").innerText().contains(words)) {
-      assertTrue(System.currentTimeMillis() < end, page.url() + " does not say “" + words + "”");
-      if (scripts && page.locator("[data-look-again]").count() > 0) {
-        int before = came;
-        page.evaluate("window.lookAgain()");
-        page.waitForCondition(() -> came > before);
-      } else {
-        page.waitForTimeout(1000);
-        page.reload();
-      }
-    }
+    Polling.until(page.url() + " says “" + words + "”", () -> saysOrReloads(words));
     checkAccessibility();
+  }
+
+  private boolean saysOrReloads(String words) {
+    if (page.locator("main").innerText().contains(words)) {
+      return true;
+    }
+    if (scripts && page.locator("[data-look-again]").count() > 0) {
+      int before = came;
+      page.evaluate("window.lookAgain()");
+      page.waitForCondition(() -> came > before);
+    } else {
+      page.reload();
+    }
+    return false;
   }
 
   /** Performs an action that loads another page. */

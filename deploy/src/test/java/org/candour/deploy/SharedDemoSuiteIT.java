@@ -12,6 +12,12 @@ import org.junit.platform.suite.api.Suite;
  */
 @Suite(failIfNoTests = false)
 @SelectPackages({"org.candour.deploy.browser", "org.candour.deploy.http"})
-@SelectClasses(DailyBackupJobIT.class)
+@SelectClasses(
+    value = DailyBackupJobIT.class,
+    names = {
+      "org.candour.deploy.api.PolicyCommandIT",
+      "org.candour.deploy.audittrail.RefusalsIT",
+      "org.candour.deploy.client.GeneratedClientIT"
+    })
 @IncludeClassNamePatterns(".*IT")
-class BrowserSuiteIT {}
+class SharedDemoSuiteIT {}

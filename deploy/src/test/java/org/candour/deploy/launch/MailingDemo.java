@@ -1,0 +1,54 @@
+package org.candour.deploy.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import jakarta.mail.internet.MimeMessage;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+
+/** A demo that sends its email to a mail server of its own. */
+public record MailingDemo(RunningService service, GreenMail mailServer) implements AutoCloseable {
+  public static MailingDemo start(String name) {
+    GreenMail mailServer =
+        new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    mailServer.start();
+    return new MailingDemo(
+        RunningService.withMail(name, mailServer.getSmtp().getPort()), mailServer);
+  }
+
+  public List<MimeMessage> received() {
+    return List.of(mailServer.getReceivedMessages());
+  }
+
+  /** Makes queued emails due now. They normally wait a few minutes, to be sent as a digest. */
+  public void skipBatchingDelay() {
+    String update =
+        "update candour.outbox set put_at = put_at - interval 15 minute,"
+            + " next_at = next_at - interval 15 minute where state = 'waiting'";
+    assertThat(query(update)).isEmpty();
+  }
+
+  /** Returns when the queued emails have been sent. */
+  public void sendWaitingMail() {
+    skipBatchingDelay();
+    LocalDateTime now =
+        LocalDateTime.ofInstant(TestClock.now().truncatedTo(ChronoUnit.SECONDS), ZoneOffset.UTC);
+    String due =
+        "select count(*) from candour.outbox where state = 'waiting' and next_at < '" + now + "'";
+    Polling.until("the emails are sent", () -> query(due), "0"::equals);
+  }
+
+  private String query(String statement) {
+    return new DatabaseClient(service.home()).query(statement);
+  }
+
+  @Override
+  public void close() {
+    service.close();
+    mailServer.stop();
+  }
+}
