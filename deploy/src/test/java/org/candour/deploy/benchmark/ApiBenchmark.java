@@ -22,7 +22,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Benchmarks the REST API of the packaged service with fifty simulated users, each with one request
- * in flight at all times. Any unexpected response fails the run. Run by {@code deploy/measure api}.
+ * in flight at all times. The service has its production options, and reads a case from its cache
+ * until someone records in it. Any unexpected response fails the run. Run by {@code deploy/measure
+ * api}.
  */
 @DisplayName("Benchmark of the REST API")
 @EnabledIfSystemProperty(named = "candour.measure", matches = "true")
@@ -34,9 +36,10 @@ class ApiBenchmark {
   @Test
   void with_fifty_people_at_once() throws Exception {
     Path home = Path.of("target/it", "measure-home-" + UUID.randomUUID());
-    try (RunningService service = RunningService.start(home, RunningService.freePort(), Map.of())) {
+    try (RunningService service =
+        RunningService.start(home, RunningService.freePort(), Map.of(), ProductionOptions.read())) {
       List<SimulatedApiUser> visitors = visitors(service);
-      run(visitors); // warm-up
+      WarmUp.run(WarmUp.LIMIT, List.of(new ProcessorClock(service.process())), () -> run(visitors));
       double[] half = new double[RUNS];
       double[] most = new double[RUNS];
       double[] rate = new double[RUNS];

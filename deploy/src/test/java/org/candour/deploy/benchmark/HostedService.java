@@ -153,16 +153,7 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
                 "CANDOUR_BACKUPS_BEFORE_UPGRADE", "0",
                 "CANDOUR_MAIL_FROM", "candour@example.org",
                 "CANDOUR_ADDRESS_PUBLIC", "http://127.0.0.1:" + port),
-            List.of(
-                "-Xms2g",
-                "-Xmx2g",
-                "-XX:+UseParallelGC",
-                "-XX:+UseTransparentHugePages",
-                "-XX:MetaspaceSize=512m",
-                "-XX:MaxInlineLevel=9",
-                "-XX:InlineSmallCode=1000",
-                "-XX:FreqInlineSize=100",
-                "-Xlog:gc:file=" + gcLog));
+            ProductionOptions.read("-Xlog:gc:file=" + gcLog));
     try {
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
       return new HostedService(

@@ -1,93 +1,103 @@
 package org.candour.deploy.benchmark;
 
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.concurrent.Callable;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
 
-/** A build of the service, started as in production, with a user signed in to its demo. */
-record MeasuredBuild(RunningService service, HttpClient http, String cookies, String token)
-    implements AutoCloseable {
-  /** The heap limit and garbage collector of the shipped systemd unit. */
-  private static final List<String> PRODUCTION = List.of("-Xmx2g", "-XX:+UseParallelGC");
-
+/** A build of the service, started as in production, with a demo. */
+record MeasuredBuild(RunningService service, ProcessorClock clock) implements AutoCloseable {
   /**
-   * The cost of one kind of request.
+   * The total cost of some requests.
    *
-   * @param serviceMillis the JVM's processor time, including garbage collection and compilation
    * @param statements the SQL statements, including commits
    */
-  record Sample(double perSecond, double serviceMillis, double databaseMillis, double statements) {}
+  record Sample(long requests, long nanos, ProcessorClock.Times times, long statements) {
+    Sample plus(Sample other) {
+      return new Sample(
+          requests + other.requests,
+          nanos + other.nanos,
+          times.plus(other.times),
+          statements + other.statements);
+    }
 
-  static MeasuredBuild start(Path dist, Path home, DemoSignInClient.Person user)
-      throws IOException, InterruptedException {
-    RunningService service =
-        RunningService.start(dist, home, RunningService.freePort(), Map.of(), PRODUCTION);
-    try {
-      DemoSignInClient signIn = DemoSignInClient.of(HttpClient.newHttpClient(), service.baseUrl());
-      return new MeasuredBuild(
-          service,
-          signIn.http(),
-          PageClient.of(signIn, user).cookies(),
-          signIn.token(user).strip());
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      service.close();
-      throw e;
+    double perSecond() {
+      return requests * 1e9 / nanos;
+    }
+
+    double perRequest(long total) {
+      return (double) total / requests;
+    }
+
+    /** Returns the processor time of the JVM and the database for one request. */
+    double millis() {
+      return perRequest(times.jvm() + times.database());
     }
   }
 
-  /** Returns the size of the response. Unlike {@code wrk}, this rejects a redirect to sign-in. */
-  int bytes(String path) throws IOException, InterruptedException {
-    Map.Entry<String, String> header = credentials(path);
-    HttpRequest request =
-        HttpRequest.newBuilder(url(path)).header(header.getKey(), header.getValue()).build();
-    return PageClient.expect(http.send(request, BodyHandlers.ofByteArray()), 200).body().length;
+  /** A signed-in user of the pages and of the API. */
+  record User(PageClient pages, String token) {
+    /** Returns the name and value of the header that authenticates a request. */
+    Map.Entry<String, String> credentials(String path) {
+      return path.startsWith("/api/")
+          ? Map.entry("Authorization", "Bearer " + token)
+          : Map.entry("Cookie", pages.cookies());
+    }
+
+    HttpRequest.Builder request(String path) {
+      Map.Entry<String, String> header = credentials(path);
+      return HttpRequest.newBuilder(pages.service().resolve(path))
+          .header(header.getKey(), header.getValue());
+    }
+
+    HttpRequest.Builder post(String path, String json) {
+      return request(path)
+          .header("Content-Type", "application/json")
+          .POST(BodyPublishers.ofString(json));
+    }
+
+    /** Sends a request that must succeed without a redirect. */
+    HttpResponse<String> send(HttpRequest.Builder request)
+        throws IOException, InterruptedException {
+      HttpResponse<String> response = pages.http().send(request.build(), BodyHandlers.ofString());
+      return response.statusCode() < 300 ? response : PageClient.expect(response, 200);
+    }
   }
 
-  Sample sample(String path, int connections, Duration length)
-      throws IOException, InterruptedException {
-    Map.Entry<String, String> header = credentials(path);
+  static MeasuredBuild start(Path dist, Path home) throws IOException {
+    RunningService service =
+        RunningService.start(
+            dist, home, RunningService.freePort(), Map.of(), ProductionOptions.read());
+    return new MeasuredBuild(service, new ProcessorClock(service.process()));
+  }
+
+  User signIn(DemoSignInClient.Person person) throws IOException, InterruptedException {
+    HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    DemoSignInClient signIn = DemoSignInClient.of(http, service.baseUrl());
+    return new User(PageClient.of(signIn, person), signIn.token(person).strip());
+  }
+
+  /** Measures work that returns the number of requests that it sent. */
+  Sample measure(Callable<Long> work) throws Exception {
     long statements = statements();
-    double jvm = millis(Stream.of(service.process()));
-    double database = millis(service.process().descendants());
-    WrkRun run =
-        WrkRun.of(url(path), header.getKey() + ": " + header.getValue(), connections, length);
+    ProcessorClock.Times times = clock.read();
+    long begin = System.nanoTime();
+    long requests = work.call();
     return new Sample(
-        run.perSecond(),
-        (millis(Stream.of(service.process())) - jvm) / run.requests(),
-        (millis(service.process().descendants()) - database) / run.requests(),
-        (double) (statements() - statements) / run.requests());
-  }
-
-  private URI url(String path) {
-    return service.baseUrl().resolve(path);
-  }
-
-  private Map.Entry<String, String> credentials(String path) {
-    return path.startsWith("/api/")
-        ? Map.entry("Authorization", "Bearer " + token)
-        : Map.entry("Cookie", cookies);
+        requests, System.nanoTime() - begin, clock.read().minus(times), statements() - statements);
   }
 
   private long statements() {
     String row = new DatabaseClient(service.home()).query("show global status like 'Questions'");
     return Long.parseLong(row.replaceAll("\\D", ""));
-  }
-
-  private static double millis(Stream<ProcessHandle> processes) {
-    return processes
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .mapToLong(Duration::toMillis)
-        .sum();
   }
 
   @Override

@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.deploy.benchmark.MeasuredBuild.Sample;
 import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
 import org.candour.deploy.launch.RunningService;
@@ -32,73 +29,15 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class RequestBenchmark {
   private static final DemoSignInClient.Person MANAGER =
       new DemoSignInClient.Person("mk-together", "grace-adeyemi");
-  private static final Duration TURN = Duration.ofSeconds(5);
-  private static final int WARM_UP = 9;
+  private static final DemoSignInClient.Person MEMBER =
+      new DemoSignInClient.Person(MANAGER.partnership(), "tom-ferris");
+  private static final String PAGES = "/p/" + MANAGER.partnership();
+  private static final String API = "/api/partnerships/" + MANAGER.partnership();
   private static final int CONNECTIONS = 8;
-  private static final int RUNS = 3;
+  private static final int ROUNDS = Integer.getInteger("candour.measure.rounds", 3);
 
-  /** One request, with the samples of each build in every measured round. */
-  private record Row(String what, String path, int target, List<Sample> before, List<Sample> now) {
-    Row(String what, String path, int target) {
-      this(what, path, target, new ArrayList<>(), new ArrayList<>());
-    }
-
-    /** Alternates which build goes first, because the other may still be compiling. */
-    void take(int round, MeasuredBuild earlier, MeasuredBuild current)
-        throws IOException, InterruptedException {
-      // One connection leaves a processor free for the JIT compiler to finish its work.
-      int connections = round < WARM_UP - 1 ? 1 : CONNECTIONS;
-      if (round % 2 == 0) {
-        before.add(earlier.sample(path, connections, TURN));
-        now.add(current.sample(path, connections, TURN));
-      } else {
-        now.add(current.sample(path, connections, TURN));
-        before.add(earlier.sample(path, connections, TURN));
-      }
-    }
-
-    void print(MeasuredBuild earlier, MeasuredBuild current)
-        throws IOException, InterruptedException {
-      print(what + ", before", before, earlier.bytes(path));
-      print(what + ", now", now, current.bytes(path));
-      double[] throughput = ratios(Sample::perSecond);
-      System.out.printf(
-          Locale.UK,
-          "  %.2f times the throughput (%.2f to %.2f; target %d), %.2f times the processor time%n",
-          Throughput.median(throughput),
-          throughput[0],
-          throughput[RUNS - 1],
-          target,
-          Throughput.median(ratios(sample -> sample.serviceMillis() + sample.databaseMillis())));
-    }
-
-    private static void print(String label, List<Sample> samples, int bytes) {
-      System.out.printf(
-          Locale.UK,
-          "%-30s %,8.0f %8.2f %12.2f %11.1f %,8d%n",
-          label,
-          median(samples, Sample::perSecond),
-          median(samples, Sample::serviceMillis),
-          median(samples, Sample::databaseMillis),
-          median(samples, Sample::statements),
-          bytes);
-    }
-
-    private double[] ratios(ToDoubleFunction<Sample> figure) {
-      return runs()
-          .mapToDouble(i -> figure.applyAsDouble(now.get(i)) / figure.applyAsDouble(before.get(i)))
-          .sorted()
-          .toArray();
-    }
-
-    private static double median(List<Sample> samples, ToDoubleFunction<Sample> figure) {
-      return Throughput.median(runs().mapToObj(samples::get).mapToDouble(figure).toArray());
-    }
-
-    private static IntStream runs() {
-      return IntStream.range(WARM_UP, WARM_UP + RUNS);
-    }
-  }
+  /** A request, with the ratio that it should reach. */
+  private record Row(String name, double target, Workload.Factory workload) {}
 
   @Test
   void this_build_and_an_earlier_release_by_turns() throws Exception {
@@ -106,30 +45,20 @@ class RequestBenchmark {
     Path build = Path.of(System.getProperty("candour.test.dist"));
     Path original = Path.of("target/it", "requests-" + UUID.randomUUID());
     Path copy = Path.of(original + "-upgraded");
-    List<Row> rows = rows(createDemo(release, original));
+    String reference = createDemo(release, original);
     copy(original, copy);
-    try (MeasuredBuild earlier = MeasuredBuild.start(release, original, MANAGER);
-        MeasuredBuild current = MeasuredBuild.start(build, copy, MANAGER)) {
-      for (Row row : rows) {
-        earlier.bytes(row.path());
-        current.bytes(row.path());
-      }
-      for (int round = 0; round < WARM_UP + RUNS; round++) {
-        for (Row row : rows) {
-          row.take(round, earlier, current);
-        }
-      }
+    try (MeasuredBuild earlier = MeasuredBuild.start(release, original);
+        MeasuredBuild current = MeasuredBuild.start(build, copy)) {
+      Duration forWrites = WarmUp.LIMIT.dividedBy(3);
+      System.out.println(
+          "A ratio is the release's processor time over this build's: JVM and database, without compilation.");
       System.out.printf(
-          "%-30s %8s %8s %12s %11s %8s%n",
-          CONNECTIONS + " connections",
-          "a second",
-          "JVM, ms",
-          "database, ms",
-          "statements",
-          "bytes");
-      for (Row row : rows) {
-        row.print(earlier, current);
-      }
+          "%nCached reads: each is repeated on unchanged data, on %d connections%n", CONNECTIONS);
+      compare(reads(reference), WarmUp.LIMIT.minus(forWrites), earlier, current);
+      // The writes come last, because they change what the reads show.
+      System.out.printf(
+          "%nWrites, one at a time: each makes a journal or text that is in no cache%n");
+      compare(writes(), forWrites, earlier, current);
       System.out.printf(
           Locale.UK,
           "Load %.1f at the end, including this benchmark%n",
@@ -137,14 +66,48 @@ class RequestBenchmark {
     }
   }
 
-  private static List<Row> rows(String reference) {
-    String partnership = MANAGER.partnership();
+  private static List<Row> reads(String reference) {
     return List.of(
-        new Row("home page", "/p/" + partnership + "/work", 3),
-        new Row("case page", "/p/" + partnership + "/cases/" + reference, 3),
-        new Row("small API call", "/api/partnerships", 3),
+        new Row("member's case list", 2, ReadWorkload.of(MEMBER, PAGES + "/cases")),
+        new Row("member's home page", 1.8, ReadWorkload.of(MEMBER, PAGES + "/work")),
+        new Row("case page", 1.3, ReadWorkload.of(MANAGER, PAGES + "/cases/" + reference)),
+        new Row("manager's home page", 1.25, ReadWorkload.of(MANAGER, PAGES + "/work")),
+        new Row("case by API", 1.3, ReadWorkload.of(MANAGER, API + "/cases/" + reference)));
+  }
+
+  private static List<Row> writes() {
+    return List.of(
+        new Row("policy section save", 2.5, build -> new PolicySaveWorkload(build, MANAGER)),
         new Row(
-            "whole case by API", "/api/partnerships/" + partnership + "/cases/" + reference, 2));
+            "record by API, minimal response",
+            1.5,
+            build -> new RecordWorkload(build, build.signIn(MANAGER), API)));
+  }
+
+  private static void compare(
+      List<Row> rows, Duration warmUp, MeasuredBuild earlier, MeasuredBuild current)
+      throws Exception {
+    List<RequestComparison> comparisons = new ArrayList<>();
+    for (Row row : rows) {
+      comparisons.add(
+          new RequestComparison(
+              row.name(), row.target(), row.workload().on(earlier), row.workload().on(current)));
+    }
+    WarmUp.run(
+        warmUp,
+        List.of(earlier.clock(), current.clock()),
+        () -> {
+          for (RequestComparison comparison : comparisons) {
+            comparison.warmUp();
+          }
+        });
+    for (int round = 0; round < ROUNDS; round++) {
+      for (RequestComparison comparison : comparisons) {
+        comparison.measure(CONNECTIONS);
+      }
+    }
+    RequestComparison.printHeadings();
+    comparisons.forEach(RequestComparison::print);
   }
 
   /** Creates the demo, and returns the reference of the open case with the longest journal. */

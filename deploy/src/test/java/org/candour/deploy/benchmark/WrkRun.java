@@ -11,10 +11,9 @@ import java.util.regex.Pattern;
  * One run of the HTTP load generator {@code wrk}, which takes little processor time from the
  * service that shares its machine.
  */
-record WrkRun(long requests, double perSecond) {
+record WrkRun(long requests) {
 
   private static final Pattern REQUESTS = Pattern.compile("(\\d+) requests in ");
-  private static final Pattern RATE = Pattern.compile("Requests/sec: +([\\d.]+)");
 
   /**
    * Requests the URL repeatedly.
@@ -36,15 +35,13 @@ record WrkRun(long requests, double perSecond) {
             .start();
     String output = new String(wrk.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     Matcher requests = REQUESTS.matcher(output);
-    Matcher rate = RATE.matcher(output);
     if (wrk.waitFor() != 0
         || output.contains("Non-2xx")
         || output.contains("Socket errors")
         || !requests.find()
-        || !rate.find()
         || requests.group(1).equals("0")) {
       throw new IllegalStateException(output);
     }
-    return new WrkRun(Long.parseLong(requests.group(1)), Double.parseDouble(rate.group(1)));
+    return new WrkRun(Long.parseLong(requests.group(1)));
   }
 }

@@ -1,0 +1,86 @@
+package org.candour.deploy.benchmark;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/**
+ * One row of {@link RequestBenchmark}: the same request to an earlier release and to this build.
+ */
+final class RequestComparison {
+  private final String name;
+  private final double target;
+  private final Workload earlier;
+  private final Workload current;
+  private final List<MeasuredBuild.Sample> before = new ArrayList<>();
+  private final List<MeasuredBuild.Sample> now = new ArrayList<>();
+
+  RequestComparison(String name, double target, Workload earlier, Workload current) {
+    this.name = name;
+    this.target = target;
+    this.earlier = earlier;
+    this.current = current;
+  }
+
+  /** One connection leaves a processor free for the JIT compiler. */
+  void warmUp() throws Exception {
+    earlier.turn(1);
+    current.turn(1);
+  }
+
+  /** Alternates which build goes first, because the other may still be compiling. */
+  void measure(int connections) throws Exception {
+    if (now.size() % 2 == 0) {
+      before.add(earlier.turn(connections));
+      now.add(current.turn(connections));
+    } else {
+      now.add(current.turn(connections));
+      before.add(earlier.turn(connections));
+    }
+  }
+
+  static void printHeadings() {
+    System.out.printf(
+        "%-8s %9s %9s %13s %11s %10s%n",
+        "", "a second", "JVM, ms", "database, ms", "statements", "compiling");
+  }
+
+  void print() {
+    double[] ratios =
+        IntStream.range(0, now.size())
+            .mapToDouble(i -> before.get(i).millis() / now.get(i).millis())
+            .sorted()
+            .toArray();
+    double ratio = Throughput.median(ratios);
+    System.out.printf(
+        Locale.UK,
+        "%s: ratio %.2f (%.2f to %.2f), target %.2f, %s%n",
+        name,
+        ratio,
+        ratios[0],
+        ratios[ratios.length - 1],
+        target,
+        ratio >= target ? "met" : "MISSED");
+    print("before", before);
+    print("now", now);
+  }
+
+  private static void print(String label, List<MeasuredBuild.Sample> samples) {
+    System.out.printf(
+        Locale.UK,
+        "  %-6s %,9.1f %9.2f %13.2f %11.1f %9.0f%%%n",
+        label,
+        median(samples, MeasuredBuild.Sample::perSecond),
+        median(samples, sample -> sample.perRequest(sample.times().jvm())),
+        median(samples, sample -> sample.perRequest(sample.times().database())),
+        median(samples, sample -> sample.perRequest(sample.statements())),
+        median(samples, sample -> 100 * sample.times().compilerShare()));
+  }
+
+  private static double median(
+      List<MeasuredBuild.Sample> samples, ToDoubleFunction<MeasuredBuild.Sample> figure) {
+    return Throughput.median(samples.stream().mapToDouble(figure).toArray());
+  }
+}
