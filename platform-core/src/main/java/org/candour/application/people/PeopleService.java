@@ -9,6 +9,7 @@ import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.InvitationCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.journal.PersonalValueEraser;
@@ -62,10 +63,24 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
   public Outcome<PeopleView> execute(
       TenantUser user, PeopleCommand command, CommandOptions options) {
     Outcome<PeopleView> outcome = write(user, command, options);
-    if (outcome instanceof Outcome.Done) {
+    if (outcome instanceof Outcome.Done && mayAffectMeetingInvitations(command)) {
       new MailService(runner, queries).updateInvitations(user.partnership());
     }
     return outcome;
+  }
+
+  /**
+   * Meeting invitations follow appointments and email addresses. A person invited to the
+   * partnership has neither until they accept.
+   */
+  private static boolean mayAffectMeetingInvitations(PeopleCommand command) {
+    if (command instanceof PersonCommand.NamePerson named) {
+      return named.address().isPresent();
+    }
+    if (command instanceof InvitationCommand) {
+      return command instanceof InvitationCommand.ConfirmAccount;
+    }
+    return !(command instanceof PersonCommand.SayHowToReach);
   }
 
   private Outcome<PeopleView> write(
