@@ -90,10 +90,11 @@ class ProgressRepositoryTest {
     Map<String, List<Object>> questions = new HashMap<>();
     questions.put("ProgressRepository.outdated", List.of("", 5));
     questions.put("ProgressRepository.ofCases", List.of(OWNER, List.of(id)));
-    questions.put("ProgressRepository.mostUrgent", List.of(OWNER, Phase.INITIAL, 5));
+    questions.put(
+        "ProgressRepository.mostUrgent",
+        List.of(OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 5));
     questions.put("ProgressRepository.count", List.of(OWNER, Phase.INITIAL, 5L));
-    questions.put("ProgressRepository.clocksEnding", List.of(OWNER, NOW.minusSeconds(1), NOW, 5));
-    questions.put("ProgressRepository.countClocksPassed", List.of(OWNER, NOW, 5L));
+    questions.put("ProgressRepository.clocks", List.of(OWNER, NOW.minusSeconds(1), NOW, 5L, 5));
     questions.put("ProgressRepository.concludedSince", List.of(OWNER, DAY, 5));
     questions.put("ProgressRepository.tasksOf", List.of(List.of(id)));
     questions.put("ProgressRepository.undatedTasks", List.of(OWNER, true, 5));
@@ -133,7 +134,10 @@ class ProgressRepositoryTest {
     }
 
     List<ReviewItem> urgent =
-        ask(db, progress -> progress.mostUrgent(db.here(), OWNER, Phase.INITIAL, 2));
+        ask(
+            db,
+            progress ->
+                progress.mostUrgent(db.here(), OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 2));
     long counted = ask(db, progress -> progress.count(db.here(), OWNER, Phase.INITIAL, 2));
 
     assertThat(urgent)
@@ -200,11 +204,15 @@ class ProgressRepositoryTest {
           Sql sql = ((JpaTx) tx).sql();
           ProgressRepository progress = tx.repository(ProgressRepository.class);
           long before = DueDatesTest.handlerReads(sql);
-          assertThat(progress.mostUrgent(db.here(), OWNER, Phase.INITIAL, 10)).hasSize(10);
-          assertThat(progress.clocksEnding(db.here(), OWNER, NOW, later, 10)).hasSize(10);
+          assertThat(
+                  progress.mostUrgent(
+                      db.here(), OWNER, List.of(Phase.INITIAL, Phase.FOLLOW_UP), 10))
+              .hasSize(10);
+          assertThat(progress.clocks(db.here(), OWNER, NOW, later, 10, 10).ending()).hasSize(10);
           assertThat(progress.undatedTasks(db.here(), OWNER, true, 10)).hasSize(10);
           assertThat(progress.count(db.here(), OWNER, Phase.INITIAL, 10)).isEqualTo(10);
-          assertThat(progress.countClocksPassed(db.here(), OWNER, later, 10)).isEqualTo(10);
+          assertThat(progress.clocks(db.here(), OWNER, later, later, 10, 10))
+              .isEqualTo(new ProgressRepository.ReviewClocks(10, List.of()));
           assertThat(progress.countOverdueReturns(db.here(), OWNER, later, 10)).isZero();
           return DueDatesTest.handlerReads(sql) - before;
         });

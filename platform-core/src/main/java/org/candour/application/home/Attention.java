@@ -2,6 +2,7 @@ package org.candour.application.home;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.application.learning.SharedLearning;
 import org.candour.application.learning.SharingService;
 import org.candour.application.mail.MailService;
@@ -17,6 +18,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RequestContext;
 import org.candour.application.returns.PendingReturnApproval;
 import org.candour.application.returns.ReturnService;
+import org.candour.application.store.HomeListRepository.HomeList;
 import org.candour.application.webhooks.WebhookService;
 
 /**
@@ -40,21 +42,28 @@ public record Attention(
 
   /** The minutes and agency returns that the user has to approve or change. */
   public record Approvals(List<MinutesView.Waiting> minutes, List<PendingReturnApproval> returns) {
-    static Approvals of(RequestContext request) {
+    static Approvals of(RequestContext request, Set<HomeList> withRows) {
       return new Approvals(
-          MinutesService.waiting(request), ReturnService.pendingApprovals(request));
+          withRows.contains(HomeList.MINUTES) ? MinutesService.waiting(request) : List.of(),
+          withRows.contains(HomeList.RETURN_APPROVALS)
+              ? ReturnService.pendingApprovals(request)
+              : List.of());
     }
   }
 
-  static Attention of(RequestContext request, ReferenceDataCache cache) {
+  static Attention of(RequestContext request, ReferenceDataCache cache, Set<HomeList> withRows) {
     return new Attention(
-        Approvals.of(request),
+        Approvals.of(request, withRows),
         PeopleService.accountsToConfirm(request),
         SharingService.awaiting(request),
-        DraftService.returned(request, cache),
+        withRows.contains(HomeList.RETURNED_DRAFTS)
+            ? DraftService.returned(request, cache)
+            : Optional.empty(),
         VersionService.mayHaveInheritedChanges(request),
-        SetupTaskService.begun(request),
-        MailService.failed(request),
-        WebhookService.failed(request));
+        withRows.contains(HomeList.SETUP_TASKS)
+            ? SetupTaskService.begun(request)
+            : Optional.empty(),
+        withRows.contains(HomeList.FAILED_MESSAGES) ? MailService.failed(request) : 0,
+        withRows.contains(HomeList.FAILED_MESSAGES) ? WebhookService.failed(request) : 0);
   }
 }

@@ -6,8 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import org.candour.application.actions.ActionAccessPolicy;
+import org.candour.application.actions.AssignedActionQuery;
 import org.candour.application.documents.DocumentService;
 import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.reports.ReportService;
@@ -15,7 +16,8 @@ import org.candour.application.request.ListRows;
 import org.candour.application.request.PrimaryRole;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
-import org.candour.application.store.actions.ActionFilter;
+import org.candour.application.store.HomeListRepository;
+import org.candour.application.store.HomeListRepository.HomeList;
 import org.candour.application.store.progress.ProgressRepository;
 import org.candour.application.store.progress.ReviewItem;
 import org.candour.application.worklist.ListService;
@@ -26,8 +28,17 @@ import org.candour.domain.body.Register;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.progress.ReviewTimeliness;
 
-/** Builds the {@link HomeView}, running only the queries that the caller's role needs. */
-record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) {
+/**
+ * Builds the {@link HomeView}, running only the queries that the caller's role needs.
+ *
+ * @param withRows the lists that are worth reading
+ */
+record HomeQuery(
+    RequestContext request,
+    WorkListQueries lists,
+    AccessScope to,
+    Set<HomeList> withRows,
+    AssignedActionQuery actions) {
   /** The dated tasks, and the undated ones, shown beside other content. */
   private static final int TASKS = 6;
 
@@ -44,7 +55,18 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
 
   static HomeQuery of(RequestContext request) {
     WorkListQueries lists = new WorkListQueries(request);
-    return new HomeQuery(request, lists, lists.checkedForExclusions(lists.owingScope()));
+    Set<HomeList> withRows =
+        request
+            .tx()
+            .repository(HomeListRepository.class)
+            .withRows(request.partnership(), request.person());
+    AccessScope scope = lists.owingScope();
+    return new HomeQuery(
+        request,
+        lists,
+        withRows.contains(HomeList.EXCLUSIONS) ? scope : scope.excludedFromNoCase(),
+        withRows,
+        AssignedActionQuery.withOverdue(request));
   }
 
   static boolean requiresDeclarations(RequestContext request) {
@@ -88,7 +110,7 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
   }
 
   HomeView.Tasks tasks(int most) {
-    ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, most);
+    ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, actions, most);
     List<ListRows.OpenTask> undated =
         new OpenTaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
     return new HomeView.Tasks(
@@ -100,19 +122,21 @@ record HomeQuery(RequestContext request, WorkListQueries lists, AccessScope to) 
 
   HomeView.Pending pending(boolean withApprovals) {
     return new HomeView.Pending(
-        request.caller().inBusinessUnit() ? lists.requests(to) : List.of(),
+        request.caller().inBusinessUnit() && withRows.contains(HomeList.ACCESS_REQUESTS)
+            ? lists.requests(to)
+            : List.of(),
         lists.recordsToConfirm(),
-        new PolicyApprovers(request).toApprove(),
+        withRows.contains(HomeList.SUBMITTED_DRAFTS)
+            ? new PolicyApprovers(request).toApprove()
+            : Optional.empty(),
         withApprovals ? new OpenTaskQuery(request, to).approvals(MAX_APPROVALS) : List.of(),
-        ReportService.tasks(request),
-        DocumentService.tasks(request));
+        withRows.contains(HomeList.REPORT_TASKS) ? ReportService.tasks(request) : List.of(),
+        withRows.contains(HomeList.COMMENT_TASKS) ? DocumentService.tasks(request) : List.of());
   }
 
   private List<HomeView.AgencyCount> overdueActions() {
     Map<String, Integer> counts = new TreeMap<>();
-    new ActionAccessPolicy(request)
-        .list(ActionFilter.open().before(today()))
-        .forEach(item -> counts.merge(item.row().agency(), 1, Integer::sum));
+    actions.overdue().forEach(item -> counts.merge(item.row().agency(), 1, Integer::sum));
     Register register = request.caller().framework().register();
     return counts.entrySet().stream()
         .map(

@@ -1,5 +1,6 @@
 package org.candour.application.home;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.candour.application.request.PrimaryRole;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.DueItem;
+import org.candour.application.store.HomeListRepository.HomeList;
 
 /** Queries for the home page. Results are empty for a user with no role in the partnership. */
 public record HomeService(QueryRunner queries) {
@@ -25,14 +27,17 @@ public record HomeService(QueryRunner queries) {
   public Optional<WithAttention> viewWithAttention(TenantUser user) {
     return queries.read(
         user,
-        request ->
-            new WithAttention(
-                HomeQuery.of(request).view(), Attention.of(request, queries.cache())));
+        request -> {
+          HomeQuery home = HomeQuery.of(request);
+          return new WithAttention(
+              home.view(), Attention.of(request, queries.cache(), home.withRows()));
+        });
   }
 
   /** Returns the minutes and agency returns that the user has to approve or change. */
   public Optional<Attention.Approvals> documentApprovals(TenantUser user) {
-    return queries.read(user, Attention.Approvals::of);
+    return queries.read(
+        user, request -> Attention.Approvals.of(request, EnumSet.allOf(HomeList.class)));
   }
 
   /** Returns what is waiting for the user's approval or confirmation. */

@@ -56,10 +56,11 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     Instant now = request().now();
     ProgressRepository progress = request().tx().repository(ProgressRepository.class);
     int most = to.everyCase() ? ROWS : CHECKED_ROWS;
+    List<ReviewItem> found = progress.mostUrgent(partnership, to, LIVE, most);
     List<ReviewItem> urgent = new ArrayList<>();
     long total = 0;
     for (Phase phase : LIVE) {
-      List<ReviewItem> items = progress.mostUrgent(partnership, to, phase, most);
+      List<ReviewItem> items = found.stream().filter(item -> item.row().phase() == phase).toList();
       urgent.addAll(items);
       total +=
           items.size() < most
@@ -70,14 +71,15 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     if (!to.everyCase() || total == 0) {
       return new LiveReviews(rows, total, 0, 0, List.of(), false);
     }
-    List<ReviewItem> ending = progress.clocksEnding(partnership, to, now, calendarEnd, MAX_LIMITS);
+    ProgressRepository.ReviewClocks clocks =
+        progress.clocks(partnership, to, now, calendarEnd, LiveReviews.ALERT_CAP + 1L, MAX_LIMITS);
     return new LiveReviews(
         rows,
         total,
-        progress.countClocksPassed(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
+        clocks.passed(),
         progress.countOverdueReturns(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
-        ending.stream().flatMap(this::limit).toList(),
-        ending.size() == MAX_LIMITS);
+        clocks.ending().stream().flatMap(this::limit).toList(),
+        clocks.ending().size() == MAX_LIMITS);
   }
 
   private Stream<LiveReviews.TimeLimit> limit(ReviewItem item) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.actions.AssignedActionQuery;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.meetings.RecurringDutyCalculator;
 import org.candour.application.reports.ReportService;
@@ -166,7 +167,10 @@ record WorkspaceBuilder(RequestContext request) {
             .map(AuditView::reference)
             .toList();
     List<Workspace.Task> tasks = new ArrayList<>();
-    lists.firstTasks(scope, MAX_TASKS_READ).rows().stream()
+    lists
+        .firstTasks(scope, new AssignedActionQuery(lists.request()), MAX_TASKS_READ)
+        .rows()
+        .stream()
         .filter(row -> !row.reference().isEmpty() && !agencies.contains(row.owesName()))
         .forEach(
             row ->

@@ -2,6 +2,7 @@ package org.candour.application.worklist;
 
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,22 +40,34 @@ record WorkListPageBuilder(
   private static final int MAX_DEADLINES = 100;
 
   /**
-   * A row with a lazily loaded display form, because an action's text has to be read from its case.
+   * A row with a lazily loaded display form.
+   *
+   * @param action the action that it lists, whose text has to be read from its case
    */
-  private record LazyRow(WorkRow row, Supplier<WorkRow> shown) {
+  private record LazyRow(WorkRow row, Supplier<WorkRow> shown, Optional<ActionItem> action) {
     static LazyRow of(WorkRow row) {
-      return new LazyRow(row, () -> row);
+      return new LazyRow(row, () -> row, Optional.empty());
+    }
+
+    static LazyRow of(WorkRow row, ActionItem action) {
+      return new LazyRow(row, () -> row, Optional.of(action));
     }
   }
 
   static WorkListPageBuilder of(RequestContext request, ListRows.WorkFilter which) {
-    return of(request, which, new WorkListQueries(request).callerOwnerCodes());
+    return of(
+        request,
+        which,
+        new WorkListQueries(request).callerOwnerCodes(),
+        new AssignedActionQuery(request));
   }
 
   static WorkListPageBuilder of(
-      RequestContext request, ListRows.WorkFilter which, Set<String> mine) {
+      RequestContext request,
+      ListRows.WorkFilter which,
+      Set<String> mine,
+      AssignedActionQuery actions) {
     WorkListQueries lists = new WorkListQueries(request);
-    AssignedActionQuery actions = new AssignedActionQuery(request);
     return new WorkListPageBuilder(
         lists,
         which,
@@ -63,25 +76,27 @@ record WorkListPageBuilder(
                 actions.all().stream()
                     .map(
                         item ->
-                            new LazyRow(
-                                row(item, item.row().action(), CaseSubject.unknown(), request),
-                                () -> displayRow(item, actions))),
+                            LazyRow.of(
+                                row(item, "An action", CaseSubject.unknown(), request), item)),
                 NoteService.tasks(request).stream()
                     .map(
                         task ->
                             new LazyRow(
                                 row(task, CaseSubject.unknown(), request),
-                                () -> displayRow(task, request))))
+                                () -> displayRow(task, request),
+                                Optional.empty())))
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .toList());
   }
 
-  private static WorkRow displayRow(ActionItem item, AssignedActionQuery actions) {
-    RequestContext request = actions.request();
-    return actions
-        .summarise(item)
-        .map(summary -> row(item, summary.what(), summary.about(), request))
-        .orElseGet(() -> row(item, "An action", CaseSubject.unknown(), request));
+  private List<WorkRow> display(List<LazyRow> rows) {
+    Map<ActionItem, WorkRow> actions = new HashMap<>();
+    new AssignedActionQuery(request())
+        .summarise(rows.stream().flatMap(row -> row.action().stream()).toList())
+        .forEach(
+            (item, summary) ->
+                actions.put(item, row(item, summary.what(), summary.about(), request())));
+    return rows.stream().map(row -> row.action().map(actions::get).orElseGet(row.shown())).toList();
   }
 
   private static WorkRow row(
@@ -157,7 +172,7 @@ record WorkListPageBuilder(
 
   /** Returns all the caller's personal items in display form. */
   List<WorkRow> personalRows() {
-    return own(which.due()).stream().map(lazyRow -> lazyRow.shown().get()).toList();
+    return display(own(which.due()));
   }
 
   private List<LazyRow> own(Due due) {
@@ -195,15 +210,16 @@ record WorkListPageBuilder(
     }
     WorkRowMapper mapper = new WorkRowMapper(request(), mine);
     List<LazyRow> others = own(which.due());
-    return new ListRows.Page<>(
+    List<LazyRow> rows =
         Stream.concat(
                 earliest.values().stream().limit(size).map(item -> LazyRow.of(mapper.of(item))),
                 others.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .limit(size)
             .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
-            .map(lazyRow -> lazyRow.shown().get())
-            .toList(),
+            .toList();
+    return new ListRows.Page<>(
+        display(rows),
         1,
         size,
         (long) earliest.size() + others.size(),
@@ -237,17 +253,14 @@ record WorkListPageBuilder(
         others.stream().filter(lazyRow -> !lazyRow.row().dueBefore().isBefore(first)).toList();
     long most = Math.max(ListRows.COUNT_CAP, from + 2L * size);
     long counted = count(scope, which.due(), most);
-    return new ListRows.Page<>(
+    List<LazyRow> rows =
         Stream.concat(due.stream(), later.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
             .skip(from - start - (others.size() - later.size()))
             .limit(size)
             .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
-            .map(lazyRow -> lazyRow.shown().get())
-            .toList(),
-        number,
-        size,
-        Math.min(counted, most) + others.size(),
-        counted > most);
+            .toList();
+    return new ListRows.Page<>(
+        display(rows), number, size, Math.min(counted, most) + others.size(), counted > most);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.actions.AssignedActionQuery;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.policy.PolicyApprovers;
 import org.candour.application.request.ListRows;
@@ -132,11 +133,13 @@ public record WorkListQueries(RequestContext request) {
    *
    * @param scope the result of {@link #owingScope}
    */
-  public ListRows.Page<ListRows.WorkRow> firstTasks(AccessScope scope, int most) {
+  public ListRows.Page<ListRows.WorkRow> firstTasks(
+      AccessScope scope, AssignedActionQuery actions, int most) {
     return WorkListPageBuilder.of(
             request,
             new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
-            scope.responsibleParty())
+            scope.responsibleParty(),
+            actions)
         .firstTasks(scope, most);
   }
 

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.candour.application.store.AccessScope;
@@ -49,36 +50,49 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
   @Override
   public List<ActionItem> list(
       PartnershipId partnership, ActionAccessScope scope, ActionFilter filter) {
-    boolean validFilter =
-        Stream.of(filter.agency(), filter.type())
-            .flatMap(Optional::stream)
-            .allMatch(AsciiKeys::allValid);
-    if (!validFilter
-        || filter.states().isEmpty()
-        || (filter.theirs() && scope.agencies().isEmpty())) {
-      return List.of();
+    List<Object> values = new ArrayList<>();
+    String theirs = assignedToCaller(scope, values);
+    values.add(partnership.value());
+    return sql.query(
+        "select a.*, c.reference, "
+            + theirs
+            + " as theirs from case_action a join review_case c"
+            + " on c.partnership = a.partnership and c.id = a.case_id where a.partnership = ? and "
+            + matches(filter, scope, values)
+            + visibilityCondition(partnership, scope, values)
+            + " order by a.last_day, a.case_id, a.action limit "
+            + MOST,
+        SqlActionRepository::row,
+        values);
+  }
+
+  private static String matches(ActionFilter filter, ActionAccessScope scope, List<Object> values) {
+    StringJoiner any = new StringJoiner(" or ", "(", ")").add(criteria(filter, scope, values));
+    filter.alternatives().forEach(other -> any.add(matches(other, scope, values)));
+    return any.toString();
+  }
+
+  private static String criteria(
+      ActionFilter filter, ActionAccessScope scope, List<Object> values) {
+    if (!Stream.of(filter.agency(), filter.type())
+        .flatMap(Optional::stream)
+        .allMatch(AsciiKeys::allValid)) {
+      return "false";
     }
-    List<Object> values = new ArrayList<>(List.of(partnership.value()));
-    StringBuilder text =
-        new StringBuilder(
-            "select a.*, c.reference from case_action a join review_case c"
-                + " on c.partnership = a.partnership and c.id = a.case_id where a.partnership = ?");
+    List<String> states = filter.states().stream().map(SqlActionRepository::code).toList();
+    StringBuilder text = new StringBuilder(in("a.state", states, values));
     filter.agency().ifPresent(agency -> add(text, " and a.agency = ?", values, agency));
     filter.type().ifPresent(type -> add(text, " and a.kind = ?", values, type));
     filter.before().ifPresent(day -> add(text, " and a.last_day < ?", values, day));
-    text.append(" and ")
-        .append(
-            in(
-                "a.state",
-                filter.states().stream().map(SqlActionRepository::code).toList(),
-                values));
     if (filter.theirs()) {
-      text.append(" and ").append(in("a.agency", scope.agencies(), values));
-      add(text, " and a.person in ('', ?)", values, scope.person().value());
+      text.append(" and ").append(assignedToCaller(scope, values));
     }
-    text.append(visibilityCondition(partnership, scope, values));
-    text.append(" order by a.last_day, a.case_id, a.action limit " + MOST);
-    return sql.query(text.toString(), SqlActionRepository::row, values);
+    return text.toString();
+  }
+
+  private static String assignedToCaller(ActionAccessScope scope, List<Object> values) {
+    values.add(scope.person().value());
+    return "(a.person in ('', ?) and " + in("a.agency", scope.agencies(), values) + ")";
   }
 
   /**
@@ -131,6 +145,7 @@ public record SqlActionRepository(Sql sql) implements ActionRepository {
             row.getString("agency"),
             Optional.of(row.getString("person")).filter(who -> !who.isEmpty()).map(PersonId::new),
             row.getObject("last_day", java.time.LocalDate.class),
-            State.valueOf(row.getString("state").toUpperCase(Locale.ROOT))));
+            State.valueOf(row.getString("state").toUpperCase(Locale.ROOT))),
+        row.getBoolean("theirs"));
   }
 }

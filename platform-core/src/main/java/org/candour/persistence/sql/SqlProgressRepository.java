@@ -1,10 +1,12 @@
 package org.candour.persistence.sql;
 
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.candour.application.journal.JournalWriter;
@@ -130,8 +132,16 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public List<ReviewItem> mostUrgent(
-      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, int most) {
-    return reviews(inPhase(partnership, scope, phase), "r.urgent_at, r.subject, r.review", most);
+      PartnershipId partnership,
+      AccessScope scope,
+      List<ReviewProgressRow.Phase> phases,
+      int most) {
+    String order = "r.urgent_at, r.subject, r.review";
+    List<Object> values = new ArrayList<>();
+    StringJoiner rows = new StringJoiner(") union all (", "(", ")");
+    phases.forEach(
+        phase -> rows.add(inPhase(partnership, scope, phase).first(order, most, values)));
+    return withCases(rows.toString(), order, values);
   }
 
   @Override
@@ -151,31 +161,45 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   @Override
-  public List<ReviewItem> clocksEnding(
-      PartnershipId partnership, AccessScope scope, Instant from, Instant until, int most) {
-    return reviews(
+  public ReviewClocks clocks(
+      PartnershipId partnership,
+      AccessScope scope,
+      Instant now,
+      Instant until,
+      long mostPassed,
+      int mostEnding) {
+    String index = "review_progress_clock";
+    String order = "r.clock_due_at, r.subject, r.review";
+    Timestamp from = SqlTimestamps.forComparison(now);
+    Range passed = new Range(partnership, scope, index, "r.clock_due_at <= ?", List.of(from));
+    Range ending =
         new Range(
             partnership,
             scope,
-            "review_progress_clock",
+            index,
             "r.clock_due_at > ? and r.clock_due_at <= ?",
-            List.of(SqlTimestamps.forComparison(from), SqlTimestamps.forComparison(until))),
-        "r.clock_due_at, r.subject, r.review",
-        most);
-  }
-
-  @Override
-  public long countClocksPassed(
-      PartnershipId partnership, AccessScope scope, Instant now, long most) {
-    return countUpTo(
-        "review_progress",
-        new Range(
-            partnership,
-            scope,
-            "review_progress_clock",
-            "r.clock_due_at <= ?",
-            List.of(SqlTimestamps.forComparison(now))),
-        most);
+            List.of(from, SqlTimestamps.forComparison(until)));
+    List<Object> values = new ArrayList<>();
+    // The outer joins keep the count when no clock is ending.
+    List<ReviewClocks> rows =
+        sql.query(
+            "select n.total, r.*, c.* from ("
+                + passed.count("review_progress", mostPassed, values)
+                + ") n left join ("
+                + ending.first(order, mostEnding, values)
+                + ") r on true left"
+                + CASE_OF_ROW
+                + " order by "
+                + order,
+            row ->
+                new ReviewClocks(
+                    row.getLong("total"),
+                    row.getString("id") == null
+                        ? List.of()
+                        : List.of(ProgressColumns.reviewItem(row))),
+            values);
+    return new ReviewClocks(
+        rows.get(0).passed(), rows.stream().flatMap(row -> row.ending().stream()).toList());
   }
 
   @Override
@@ -210,7 +234,19 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       String index,
       String condition,
       List<?> parameters) {
-    String from(String table, List<Object> values) {
+    String first(String order, int most, List<Object> values) {
+      String from = from("review_progress", values);
+      values.add(most);
+      return "select r.*" + from + " order by " + order + " limit ?";
+    }
+
+    String count(String table, long most, List<Object> values) {
+      String from = from(table, values);
+      values.add(most);
+      return "select count(*) as total from (select 1" + from + " limit ?) m";
+    }
+
+    private String from(String table, List<Object> values) {
       values.add(partnership.value());
       values.addAll(parameters);
       return " from "
@@ -234,9 +270,10 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   private List<ReviewItem> reviews(Range range, String order, int most) {
     List<Object> values = new ArrayList<>();
-    String rows =
-        "select r.*" + range.from("review_progress", values) + " order by " + order + " limit ?";
-    values.add(most);
+    return withCases(range.first(order, most, values), order, values);
+  }
+
+  private List<ReviewItem> withCases(String rows, String order, List<Object> values) {
     return sql.query(
         "select r.*, c.* from (" + rows + ") r" + CASE_OF_ROW + " order by " + order,
         ProgressColumns::reviewItem,
@@ -245,9 +282,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   private long countUpTo(String table, Range range, long most) {
     List<Object> values = new ArrayList<>();
-    String rows = "select 1" + range.from(table, values) + " limit ?";
-    values.add(most);
-    return sql.query("select count(*) from (" + rows + ") m", row -> row.getLong(1), values).get(0);
+    return sql.query(range.count(table, most, values), row -> row.getLong(1), values).get(0);
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.candour.application.store.actions;
 
 import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -15,15 +16,32 @@ import org.candour.engine.assessment.ActionStatus.State;
  * @param states the states to include
  * @param before matches actions due before this date
  * @param theirs whether to include only actions assigned to the caller
+ * @param alternatives other filters, whose matches are listed too
  */
 public record ActionFilter(
     Optional<String> agency,
     Optional<String> type,
     Set<State> states,
     Optional<LocalDate> before,
-    boolean theirs) {
+    boolean theirs,
+    List<ActionFilter> alternatives) {
   public ActionFilter {
     states = Set.copyOf(states);
+    alternatives = List.copyOf(alternatives);
+  }
+
+  public ActionFilter(
+      Optional<String> agency,
+      Optional<String> type,
+      Set<State> states,
+      Optional<LocalDate> before,
+      boolean theirs) {
+    this(agency, type, states, before, theirs, List.of());
+  }
+
+  /** Returns a copy with these alternatives. */
+  public ActionFilter or(List<ActionFilter> others) {
+    return new ActionFilter(agency, type, states, before, theirs, others);
   }
 
   public static ActionFilter all() {
@@ -42,15 +60,16 @@ public record ActionFilter(
         type,
         Arrays.stream(State.values()).filter(condition).collect(Collectors.toSet()),
         before,
-        theirs);
+        theirs,
+        alternatives);
   }
 
   public ActionFilter before(LocalDate day) {
-    return new ActionFilter(agency, type, states, Optional.of(day), theirs);
+    return new ActionFilter(agency, type, states, Optional.of(day), theirs, alternatives);
   }
 
   /** Returns a copy restricted to actions assigned to the caller. */
   public ActionFilter assignedToCaller() {
-    return new ActionFilter(agency, type, states, before, true);
+    return new ActionFilter(agency, type, states, before, true, alternatives);
   }
 }

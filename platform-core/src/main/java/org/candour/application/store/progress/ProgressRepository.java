@@ -29,22 +29,32 @@ public interface ProgressRepository {
   /** Returns the reviews of the given cases. */
   List<ReviewItem> ofCases(PartnershipId partnership, AccessScope scope, List<String> caseIds);
 
-  /** Returns the reviews in a phase, most urgent first. */
+  /** Returns up to {@code most} reviews of each of the phases, most urgent first. */
   List<ReviewItem> mostUrgent(
-      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, int most);
+      PartnershipId partnership, AccessScope scope, List<ReviewProgressRow.Phase> phases, int most);
 
   /** Counts the reviews in a phase, stopping at {@code most}. */
   long count(
       PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, long most);
 
   /**
-   * Returns the reviews whose clock ends after {@code from} and by {@code until}, soonest first.
+   * The reviews with a running clock.
+   *
+   * @param passed how many have run out of time
+   * @param ending those that are about to, soonest first
    */
-  List<ReviewItem> clocksEnding(
-      PartnershipId partnership, AccessScope scope, Instant from, Instant until, int most);
+  record ReviewClocks(long passed, List<ReviewItem> ending) {}
 
-  /** Counts the reviews whose clock has run out, stopping at {@code most}. */
-  long countClocksPassed(PartnershipId partnership, AccessScope scope, Instant now, long most);
+  /**
+   * Counts the clocks that have run out by {@code now}, and lists those that do by {@code until}.
+   */
+  ReviewClocks clocks(
+      PartnershipId partnership,
+      AccessScope scope,
+      Instant now,
+      Instant until,
+      long mostPassed,
+      int mostEnding);
 
   /** Returns the reviews whose first time limit was concluded on or after a day, latest first. */
   List<ReviewItem> concludedSince(

@@ -1,0 +1,78 @@
+package org.candour.persistence.sql;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.store.HomeListRepository;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+
+/** Probes each list's table. A probe must match every row that the list's own query can return. */
+public record SqlHomeListRepository(Sql sql) implements HomeListRepository {
+  private static final List<HomeList> LISTS = List.of(HomeList.values());
+
+  private static final String QUERY =
+      LISTS.stream()
+          .map(list -> probe(list).column(list))
+          .collect(Collectors.joining(", ", "select ", ""));
+
+  /** A condition on a partnership's rows of one table. Each of its parameters is the person. */
+  private record Probe(String table, String condition) {
+    String column(HomeList list) {
+      return "exists (select 1 from "
+          + table
+          + " where partnership = ? and "
+          + condition
+          + ") as "
+          + list.name();
+    }
+
+    int parameters() {
+      return (int) condition.chars().filter(character -> character == '?').count();
+    }
+  }
+
+  private static Probe probe(HomeList list) {
+    return switch (list) {
+      case EXCLUSIONS -> new Probe("case_exclusion", "person = ?");
+      case ACCESS_REQUESTS -> new Probe("case_request", "true");
+      case SUBMITTED_DRAFTS -> new Probe("draft", "state = 'sent'");
+      case RETURNED_DRAFTS ->
+          new Probe(
+              "draft d",
+              "state = 'open' and (select 1 from draft_revision r where r.partnership = d.partnership"
+                  + " and r.draft = d.id and r.kind = 'sent' limit 1) = 1");
+      case REPORT_TASKS -> new Probe("report_task", "person = ?");
+      case COMMENT_TASKS -> new Probe("comment_task", "person = ?");
+      case MINUTES -> new Probe("minutes_turn", "person = ?");
+      case RETURN_APPROVALS -> new Probe("return_word", "(writer = ? or manager = ?)");
+      case SETUP_TASKS -> new Probe("begun_with", "true");
+      case FAILED_MESSAGES -> new Probe("outbox force index (outbox_state)", "state = 'failed'");
+    };
+  }
+
+  @Override
+  public Set<HomeList> withRows(PartnershipId partnership, PersonId person) {
+    List<String> values = new ArrayList<>();
+    for (HomeList list : LISTS) {
+      values.add(partnership.value());
+      values.addAll(Collections.nCopies(probe(list).parameters(), person.value()));
+    }
+    return sql.query(QUERY, SqlHomeListRepository::lists, values).get(0);
+  }
+
+  private static Set<HomeList> lists(ResultSet row) throws SQLException {
+    Set<HomeList> found = EnumSet.noneOf(HomeList.class);
+    for (HomeList list : LISTS) {
+      if (row.getBoolean(list.name())) {
+        found.add(list);
+      }
+    }
+    return found;
+  }
+}
