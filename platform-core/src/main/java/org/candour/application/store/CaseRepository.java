@@ -98,6 +98,9 @@ public interface CaseRepository {
    */
   PageOfCases list(PartnershipId partnership, AccessScope scope, CaseFilter filter, int number);
 
+  /** Returns the same page without counting the cases. */
+  List<CaseRow> page(PartnershipId partnership, AccessScope scope, CaseFilter filter, int number);
+
   /** Counts the matching cases, stopping at {@code most}. */
   long countUpTo(PartnershipId partnership, AccessScope scope, CaseFilter filter, long most);
 

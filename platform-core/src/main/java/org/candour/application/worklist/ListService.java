@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentSearch;
+import org.candour.application.request.Caller;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.search.SearchResults;
@@ -126,6 +127,19 @@ public record ListService(QueryRunner queries, AttachmentSearch attachments) {
                     ? SearchResults.noMatch(rows)
                     : SearchResults.listing(rows))
         .orElseGet(() -> new CaseSearch(queries, attachments, user).search(text, page));
+  }
+
+  /** A page of the unfiltered case list, with the user whom it is for. */
+  public record CaseListView(Caller caller, ListRows.Page<ListRows.CaseRow> cases) {}
+
+  /**
+   * Returns a page of the user's cases, with a total that may be capped. Empty if they have no
+   * role.
+   */
+  public Optional<CaseListView> browse(TenantUser user, int page) {
+    return queries.read(
+        user,
+        request -> new CaseListView(request.caller(), new WorkListQueries(request).browse(page)));
   }
 
   /** The cases that {@link #search} finds. */

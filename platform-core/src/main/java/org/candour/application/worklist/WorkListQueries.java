@@ -46,6 +46,9 @@ public record WorkListQueries(RequestContext request) {
 
   private static final Duration AHEAD = Duration.ofDays(366);
 
+  /** How many pages of cases are counted beyond the one that a member is browsing. */
+  private static final long PAGES_COUNTED_AHEAD = 3;
+
   private PartnershipId partnership() {
     return request.partnership();
   }
@@ -298,17 +301,37 @@ public record WorkListQueries(RequestContext request) {
     List<CaseRow> rows =
         request.tx().cases().older(partnership(), to(), byReference(text), id, most);
     return new CaseBatch(
-        rows(rows, Map.of(), Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
+        rows(to(), rows, Map.of(), Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
   }
 
   ListRows.Page<ListRows.CaseRow> cases(String text, int page) {
-    PageOfCases rows =
-        request
-            .tx()
-            .cases()
-            .list(partnership(), checkedForExclusions(to()), byReference(text), page);
+    AccessScope scope = checkedForExclusions(to());
+    PageOfCases found = request.tx().cases().list(partnership(), scope, byReference(text), page);
     return new ListRows.Page<>(
-        rows(rows.rows(), Map.of()), rows.number(), PageOfCases.SIZE, rows.total());
+        rows(scope, found.rows(), Map.of()), found.number(), PageOfCases.SIZE, found.total());
+  }
+
+  /**
+   * Returns a page of all the caller's cases. Unless they have access to every case, the total is
+   * capped, because an exact one checks the parties of every case in the partnership.
+   */
+  ListRows.Page<ListRows.CaseRow> browse(int page) {
+    if (request.accessProfile().everyCase().isPresent()) {
+      return cases("", page);
+    }
+    AccessScope scope = checkedForExclusions(to());
+    List<CaseRow> found = request.tx().cases().page(partnership(), scope, CaseFilter.all(), page);
+    long most = (page + PAGES_COUNTED_AHEAD) * PageOfCases.SIZE;
+    long counted =
+        page == 1 && found.size() < PageOfCases.SIZE
+            ? found.size()
+            : request.tx().cases().countUpTo(partnership(), scope, CaseFilter.all(), most + 1);
+    return new ListRows.Page<>(
+        rows(scope, found, Map.of()),
+        page,
+        PageOfCases.SIZE,
+        Math.min(counted, most),
+        counted > most);
   }
 
   /** The maximum number of changed cases in one response. */
@@ -347,10 +370,16 @@ public record WorkListQueries(RequestContext request) {
    * @param found what a search matched, by case id
    */
   List<ListRows.CaseRow> rows(List<CaseRow> cases, Map<String, ListRows.Found> found) {
-    return rows(cases, found, new VisibleProgress(request, to()).reviewsOf(cases));
+    return rows(to(), cases, found);
   }
 
   private List<ListRows.CaseRow> rows(
+      AccessScope scope, List<CaseRow> cases, Map<String, ListRows.Found> found) {
+    return rows(scope, cases, found, new VisibleProgress(request, scope).reviewsOf(cases));
+  }
+
+  private List<ListRows.CaseRow> rows(
+      AccessScope scope,
       List<CaseRow> cases,
       Map<String, ListRows.Found> found,
       Map<String, List<ReviewProgressRow>> reviews) {
@@ -361,7 +390,7 @@ public record WorkListQueries(RequestContext request) {
             : request
                 .tx()
                 .dueDates()
-                .earliest(partnership(), to(), cases.stream().map(CaseRow::id).toList());
+                .earliest(partnership(), scope, cases.stream().map(CaseRow::id).toList());
     return cases.stream()
         .map(
             row ->

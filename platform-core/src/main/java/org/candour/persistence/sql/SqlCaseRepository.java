@@ -311,14 +311,23 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     if (!isValidFilter(filter)) {
       return new PageOfCases(List.of(), number, 0);
     }
+    long total = total(partnership, new CaseAccessSql(partnership, scope), filter);
+    return new PageOfCases(page(partnership, scope, filter, number), number, total);
+  }
+
+  @Override
+  public List<CaseRow> page(
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, int number) {
+    if (!isValidFilter(filter)) {
+      return List.of();
+    }
     CaseAccessSql accessSql = new CaseAccessSql(partnership, scope);
-    long total = total(partnership, accessSql, filter);
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String fromWhere = where(filter, values) + accessSql.and("c.id", values);
     values.add(PageOfCases.SIZE);
     values.add((number - 1L) * PageOfCases.SIZE);
     String page = "select c.*" + fromWhere + " order by c.id desc limit ? offset ?";
-    return new PageOfCases(sql.query(page, SqlCaseRepository::row, values), number, total);
+    return sql.query(page, SqlCaseRepository::row, values);
   }
 
   @Override

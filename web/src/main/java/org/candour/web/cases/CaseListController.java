@@ -6,6 +6,7 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
@@ -17,6 +18,7 @@ import org.candour.application.Casework;
 import org.candour.application.request.Caller;
 import org.candour.application.search.SearchResults;
 import org.candour.application.worklist.CaseListFilter;
+import org.candour.application.worklist.ListService;
 import org.candour.http.Heavy;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
@@ -50,12 +52,17 @@ public class CaseListController {
       @QueryParam("page") @DefaultValue("1") int page,
       @QueryParam("done") @Nullable String done,
       @Context SecurityContext security) {
-    return show(
-        callers.requireCaller(partnership, security),
-        text,
-        text.isBlank() ? CaseListFilters.parse(status, type, stage, outcome) : CaseListFilter.NONE,
-        page,
-        done);
+    CaseListFilter filter =
+        text.isBlank() ? CaseListFilters.parse(status, type, stage, outcome) : CaseListFilter.NONE;
+    if (text.isBlank() && filter.isEmpty()) {
+      ListService.CaseListView list =
+          casework
+              .lists()
+              .browse(PageCallerResolver.tenantUser(partnership, security), Math.max(1, page))
+              .orElseThrow(NotFoundException::new);
+      return render(list.caller(), SearchResults.listing(list.cases()), "", filter, done);
+    }
+    return show(callers.requireCaller(partnership, security), text, filter, page, done);
   }
 
   /** Searches by POST, because the text may be a name and URLs are stored by browsers and logs. */
@@ -74,17 +81,23 @@ public class CaseListController {
   private Response show(
       Caller caller, String text, CaseListFilter filter, int page, @Nullable String done) {
     String wanted = text.strip().substring(0, Math.min(MAX_TEXT_LENGTH, text.strip().length()));
+    SearchResults results =
+        filter.isEmpty()
+            ? casework.lists().search(caller.who(), wanted, Math.max(1, page))
+            : SearchResults.listing(
+                casework.lists().cases(caller.who(), filter, Math.max(1, page)));
+    return render(caller, results, wanted, filter, done);
+  }
+
+  private Response render(
+      Caller caller,
+      SearchResults results,
+      String wanted,
+      CaseListFilter filter,
+      @Nullable String done) {
     return pages.show(
         "cases/cases.vm",
         Page.of(caller, MenuSection.CASES, "Cases").withBanner(FlashMessage.textFor(done)),
-        CaseListPage.of(
-            filter.isEmpty()
-                ? casework.lists().search(caller.who(), wanted, Math.max(1, page))
-                : SearchResults.listing(
-                    casework.lists().cases(caller.who(), filter, Math.max(1, page))),
-            caller,
-            wanted,
-            filter,
-            clock.instant()));
+        CaseListPage.of(results, caller, wanted, filter, clock.instant()));
   }
 }

@@ -1,0 +1,64 @@
+package org.candour.application.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
+import org.candour.application.command.AppointmentCommand;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.PeopleCommand;
+import org.candour.application.command.PersonCommand;
+import org.candour.application.command.TenantUser;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Meeting invitations")
+class PeopleChangeStatementsTest {
+  @Test
+  void are_reviewed_for_a_new_email_address_but_not_for_a_telephone_number(TestStore db) {
+    ReferenceDataCache cache = new ReferenceDataCache(new PeopleJournalTest.Texts());
+    AppointmentCommand.Appoint manager =
+        new AppointmentCommand.Appoint(
+            new PersonId("ann"),
+            "council",
+            new HoldsPost("manager"),
+            LondonTime.dayOf(TestStore.NOW),
+            Optional.empty(),
+            Map.of());
+    new InitialAppointmentService(db.store(), cache, () -> TestStore.NOW)
+        .appoint(db.here(), List.of(new InitialAppointmentService.First("Ann", manager)));
+    PeopleService people = new Casework(db.store(), cache, () -> TestStore.NOW).people();
+    TenantUser ann = new TenantUser(db.here(), new PersonId("ann"));
+
+    assertThat(
+            statements(
+                people,
+                ann,
+                new PersonCommand.NamePerson(ann.person(), "Ann", Optional.of("ann@example.org"))))
+        .anyMatch(sql -> sql.contains("from meeting"));
+    assertThat(
+            statements(
+                people,
+                ann,
+                new PersonCommand.SayHowToReach(
+                    ann.person(), Optional.of("01632 960001"), Optional.empty())))
+        .noneMatch(sql -> sql.contains("from meeting"));
+  }
+
+  private static List<String> statements(
+      PeopleService people, TenantUser user, PeopleCommand command) {
+    return StatementRecorder.during(
+        () -> PanelFixture.done(people.execute(user, command, CommandOptions.now())));
+  }
+}
