@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.body.Agency;
@@ -332,6 +333,14 @@ public record Framework(
         .flatMap(ReviewType::questions)
         .filter(Field::personal)
         .toList();
+  }
+
+  /** Returns the first fact whose id matches a constant pattern. */
+  public Optional<Field> factMatching(Pattern id) {
+    return PartsById.of(facts)
+        .derived(
+            id.pattern(),
+            () -> facts.values().stream().filter(f -> id.matcher(f.id()).matches()).findFirst());
   }
 
   public Optional<Body> body(String id) {

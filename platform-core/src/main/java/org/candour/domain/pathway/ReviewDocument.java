@@ -1,7 +1,9 @@
 package org.candour.domain.pathway;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.candour.domain.form.DocumentRules;
 import org.candour.domain.form.PathwayQuestion;
 
@@ -12,6 +14,16 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
 
   /** Returns the documents of a type of review, in framework order. */
   public static List<ReviewDocument> of(ReviewType type) {
+    return type.derivedFromSteps(Uploads.class, () -> new Uploads(search(type))).all().stream()
+        .map(found -> new ReviewDocument(type, found.step(), found.question()))
+        .toList();
+  }
+
+  private record Uploads(List<ReviewDocument> all) {}
+
+  private record SignOffs(Map<String, List<Step>> byDocument) {}
+
+  private static List<ReviewDocument> search(ReviewType type) {
     return type.steps().stream()
         .flatMap(
             step ->
@@ -45,6 +57,12 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
 
   /** Returns the steps that sign it off. */
   public List<Step> signOffs() {
+    return type.derivedFromSteps(SignOffs.class, () -> new SignOffs(new ConcurrentHashMap<>()))
+        .byDocument()
+        .computeIfAbsent(id(), id -> searchSignOffs());
+  }
+
+  private List<Step> searchSignOffs() {
     return type.steps().stream()
         .filter(
             other ->

@@ -117,11 +117,12 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
   /** Returns the step's recurrence, if any. */
   default Optional<TimeLimitShape.Again> again() {
-    return limits().stream()
-        .map(TimeLimit::shape)
-        .filter(TimeLimitShape.Again.class::isInstance)
-        .map(TimeLimitShape.Again.class::cast)
-        .findFirst();
+    for (TimeLimit limit : limits()) {
+      if (limit.shape() instanceof TimeLimitShape.Again again) {
+        return Optional.of(again);
+      }
+    }
+    return Optional.empty();
   }
 
   /**

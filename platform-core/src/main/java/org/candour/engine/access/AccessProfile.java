@@ -13,6 +13,7 @@ import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.validation.Authority;
 
 /**
@@ -29,6 +30,18 @@ public record AccessProfile(
   }
 
   public static AccessProfile of(
+      FrameworkHistory frameworks, Appointments all, PersonId person, Instant moment) {
+    // After an appointment has ended today, at() returns a copy, which has no earlier profiles.
+    return all.at(moment)
+        .derived(LatestProfiles.class, LatestProfiles::new)
+        .get(
+            frameworks,
+            person,
+            LondonTime.dayOf(moment),
+            () -> derive(frameworks, all, person, moment));
+  }
+
+  private static AccessProfile derive(
       FrameworkHistory frameworks, Appointments all, PersonId person, Instant moment) {
     Authority authority = Authority.at(moment, frameworks, all);
     LocalDate day = authority.day();

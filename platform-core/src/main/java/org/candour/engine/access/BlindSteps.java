@@ -42,7 +42,8 @@ import org.candour.engine.assessment.StepStatus.State;
 record BlindSteps(CaseReader reader, Assessment whole) {
   /** Whether a review has a pair of blind steps that is still incomplete. */
   static boolean pendingIn(ReviewStatus review) {
-    return review.steps().stream().anyMatch(step -> awaited(review, step).findAny().isPresent());
+    return !review.type().blind().isEmpty()
+        && review.steps().stream().anyMatch(step -> awaited(review, step).findAny().isPresent());
   }
 
   private static Stream<StepStatus> awaited(ReviewStatus review, StepStatus step) {

@@ -26,7 +26,7 @@ public final class ClosureCap {
     return steps.stream()
         .map(
             step ->
-                step.due().stream().anyMatch(ClosureCap::isMoved)
+                !step.due().isEmpty() && step.due().stream().anyMatch(ClosureCap::isMoved)
                     ? step.withDeadlines(
                         step.due().stream().map(due -> capped(type, steps, due, now)).toList())
                     : step)
@@ -38,6 +38,7 @@ public final class ClosureCap {
         && due.extendedFrom().isEmpty()
         && due.calculation()
             .filter(calculation -> !calculation.skipped().isEmpty())
+            .filter(calculation -> !calculation.calendar().office().isEmpty())
             .filter(calculation -> due.dueBefore().equals(Optional.of(calculation.tooLateFrom())))
             .filter(calculation -> withoutClosures(calculation).isBefore(calculation.tooLateFrom()))
             .isPresent();

@@ -37,6 +37,7 @@ public final class DisagreementBlocks {
         .flatMap(
             review ->
                 review.steps().stream()
+                    .filter(step -> step.escalation().isPresent())
                     .flatMap(
                         step ->
                             step.escalation().stream()

@@ -29,6 +29,9 @@ record LeadTime(ReviewType type, Function<String, StepStatus> steps, WorkingCale
    * impose none.
    */
   List<EarliestDate> of(String step, Instant about) {
+    if (type.aheadOf(step).isEmpty()) {
+      return List.of();
+    }
     return type.aheadOf(step).stream()
         .distinct()
         .filter(first -> steps.apply(first.id()).state() != State.NOT_ASKED)
@@ -38,6 +41,9 @@ record LeadTime(ReviewType type, Function<String, StepStatus> steps, WorkingCale
 
   /** Returns the limits counted back from later steps, once those have a planned date. */
   List<TimeLimit> countedBack(String step, ReviewJournalIndex review) {
+    if (type.impliedLimits(step).isEmpty()) {
+      return List.of();
+    }
     return type.impliedLimits(step).stream()
         .filter(
             limit ->

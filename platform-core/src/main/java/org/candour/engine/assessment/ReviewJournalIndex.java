@@ -299,7 +299,13 @@ public final class ReviewJournalIndex {
 
   /** Returns a step's latest entry of one type. */
   Optional<KnownEntry> last(String step, Class<? extends JournalEvent> kind) {
-    return of(step).stream().filter(k -> kind.isInstance(k.what())).reduce((a, b) -> b);
+    List<KnownEntry> entries = of(step);
+    for (int i = entries.size() - 1; i >= 0; i--) {
+      if (kind.isInstance(entries.get(i).what())) {
+        return Optional.of(entries.get(i));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns each time that a step was done. */

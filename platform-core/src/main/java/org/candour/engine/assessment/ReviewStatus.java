@@ -1,6 +1,7 @@
 package org.candour.engine.assessment;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,7 +207,9 @@ public record ReviewStatus(
 
   /** Returns the deadlines of all steps. */
   public List<StepDeadline> due() {
-    return steps.stream().flatMap(s -> s.due().stream()).toList();
+    List<StepDeadline> all = new ArrayList<>();
+    steps.forEach(step -> all.addAll(step.due()));
+    return List.copyOf(all);
   }
 
   /** A criteria test of the review type, with its result. */

@@ -77,6 +77,13 @@ record StepDeadlineBuilder(
 
   /** Returns the days on which the step is always refused. */
   private List<BlackoutDays> barredDays(Step step) {
+    boolean mayBar = false;
+    for (TimeLimit limit : step.limits()) {
+      mayBar |= !limit.shape().hasDeadline();
+    }
+    if (!mayBar) {
+      return List.of();
+    }
     return step.limits().stream()
         .filter(limit -> !limit.shape().hasDeadline() && !isSetByCase(limit))
         .filter(limit -> limit.rule().level() == Enforcement.REFUSE)
@@ -144,6 +151,9 @@ record StepDeadlineBuilder(
    */
   private List<OwedBy> owing(StepStatus status) {
     Owner owner = responsibleParty(status);
+    if (!(owner instanceof Owner.ByAgency)) {
+      return List.of(new OwedBy(owner.code(), owner.name()));
+    }
     Set<String> open =
         owner instanceof Owner.ByAgency each
             ? new AskedAgencies(review, framework.register()).of(status.step(), each)

@@ -99,6 +99,9 @@ final class StepItemsReader {
 
   private StepStatus people(
       Step step, ForEach list, Optional<StepStatus> recorded, Supplier<StepStatus> guarded) {
+    if (review.of(step.id()).isEmpty() && recorded.isEmpty() && contacts().in(list).isEmpty()) {
+      return guarded.get();
+    }
     StepContacts progress = new StepContacts(contacts().in(list), review.of(step.id()));
     if (!progress.outstanding().isEmpty()) {
       return guarded.get();
@@ -129,6 +132,9 @@ final class StepItemsReader {
 
   /** Returns the actions of the type that a step reports on; none if it names no type. */
   List<ActionStatus> actionsOfItsType(Step step) {
+    if (step.items().plan().forType().isEmpty()) {
+      return List.of();
+    }
     return step.items().plan().forType().stream()
         .flatMap(
             id ->

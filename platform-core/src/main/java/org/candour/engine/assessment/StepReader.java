@@ -38,17 +38,17 @@ public final class StepReader {
   private final StepItemsReader items;
   private final Prohibitions prohibitions;
 
-  /** An ending imposed from outside; empty if only the review's own steps can end it. */
-  private final Optional<ReviewEnding> ended;
-
-  /** The steps that can end the review. */
-  private final List<Step> closingSteps;
-
   private final StepDeadlineBuilder deadlines;
+  private final Optional<ReviewEnding> closed;
   private final Map<String, Step> byId;
   private final Map<String, StepStatus> cache = new HashMap<>();
   private final StepPrerequisites prerequisites = new StepPrerequisites(this::of);
 
+  /**
+   * Creates a reader.
+   *
+   * @param ended an ending imposed from outside; empty if only the review's own steps can end it
+   */
   public StepReader(
       Framework framework,
       ReviewType type,
@@ -59,13 +59,12 @@ public final class StepReader {
       Map<String, DeemedAnswer> silent,
       Optional<ReviewEnding> ended) {
     this.type = type;
-    this.ended = ended;
     this.review = review;
     this.duties = new DutyStatusReader(review, framework.register(), index.facts());
     this.decisions = new DecisionStatusReader(type, review, framework.escalationPaths(), silent);
     this.index = index;
     this.items = new StepItemsReader(type, review, index, about);
-    this.closingSteps = type.steps().stream().filter(Step::mayClose).toList();
+    this.closed = ended.or(this::recordedEnding);
     this.prohibitions = new Prohibitions(type, index.facts());
     this.byId = type.byId();
     TimeLimitCalculator calculator =
@@ -152,7 +151,14 @@ public final class StepReader {
 
   /** Returns what ended the review, if it has ended. */
   public Optional<ReviewEnding> closed() {
-    return ended.or(() -> closingSteps.stream().flatMap(step -> ends(step).stream()).findFirst());
+    return closed;
+  }
+
+  private Optional<ReviewEnding> recordedEnding() {
+    return type.steps().stream()
+        .filter(Step::mayClose)
+        .flatMap(step -> ends(step).stream())
+        .findFirst();
   }
 
   private Optional<ReviewEnding> ends(Step step) {
@@ -310,8 +316,20 @@ public final class StepReader {
     if (step instanceof Step.Endorsement endorsement) {
       endorsable(endorsement, waits);
     }
-    prerequisite.first().forEach(first -> waits.add(prerequisiteMissing(step, first)));
+    if (!prerequisite.first().isEmpty()) { // most steps wait, and few readers ask why
+      return StepStatus.bare(
+          step,
+          State.WAITS,
+          new LazyList<>(() -> withPrerequisites(waits, step, prerequisite.first())));
+    }
     return StepStatus.bare(step, waits.isEmpty() ? State.OPEN : State.WAITS, waits);
+  }
+
+  private static List<Reason> withPrerequisites(
+      List<Reason> waits, Step step, List<List<StepStatus>> missing) {
+    List<Reason> all = new ArrayList<>(waits);
+    missing.forEach(alternatives -> all.add(prerequisiteMissing(step, alternatives)));
+    return all;
   }
 
   /** Evaluates a criterion against the case's facts and the outcomes of the steps it refers to. */

@@ -45,7 +45,7 @@ public record StepStatus(
     EndorsementHistory history,
     boolean overtaken) {
   public StepStatus {
-    waitsFor = List.copyOf(waitsFor);
+    waitsFor = LazyList.orCopy(waitsFor);
     due = List.copyOf(due);
     byAgency = Map.copyOf(byAgency);
   }

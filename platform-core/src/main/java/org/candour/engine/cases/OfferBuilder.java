@@ -214,6 +214,9 @@ record OfferBuilder(
   }
 
   private List<PathwayQuestion> applicableQuestions(Step step) {
+    if (step.asks().isEmpty()) {
+      return List.of();
+    }
     return step.asks().stream()
         .filter(step.items()::shows)
         .filter(a -> a.onlyWhen().map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true))

@@ -109,9 +109,7 @@ public final class FamilyFields {
   /** Returns the framework's fact that holds a detail of the subject, if it has one. */
   static Optional<Field> factFor(String detail, Framework framework) {
     Pattern pattern = SUBJECT_FACTS.get(detail);
-    return framework.facts().values().stream()
-        .filter(fact -> pattern != null && pattern.matcher(fact.id()).matches())
-        .findFirst();
+    return pattern == null ? Optional.empty() : framework.factMatching(pattern);
   }
 
   /**

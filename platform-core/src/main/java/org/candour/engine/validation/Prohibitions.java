@@ -28,6 +28,9 @@ public record Prohibitions(ReviewType type, Facts facts) {
 
   /** Returns the reasons why a step, or one of its outcomes, is prohibited. */
   public List<Reason> against(Step step, Optional<String> outcome) {
+    if (type.prohibits().isEmpty()) {
+      return List.of();
+    }
     return on(step, outcome)
         .filter(prohibition -> answer(prohibition) == Answer.YES)
         .map(
@@ -46,6 +49,9 @@ public record Prohibitions(ReviewType type, Facts facts) {
 
   /** Returns what must be known before a step, or one of its outcomes, is allowed. */
   public List<Reason> notKnown(Step step, Optional<String> outcome) {
+    if (type.prohibits().isEmpty()) {
+      return List.of();
+    }
     return on(step, outcome)
         .filter(prohibition -> answer(prohibition) == Answer.NOT_KNOWN)
         .map(

@@ -8,7 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.domain.tenancy.PersonId;
@@ -23,12 +25,18 @@ public final class Appointments {
   private final Map<PersonId, List<Appointment>> byPerson;
   private final Map<Holding, List<Appointment>> byHolding;
   private final List<Appointment> left;
+  private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
   public Appointments(List<Appointment> all) {
     this.all = List.copyOf(all);
     this.byPerson = all.stream().collect(Collectors.groupingBy(Appointment::person));
     this.byHolding = all.stream().collect(Collectors.groupingBy(Appointment::holding));
     this.left = all.stream().filter(a -> a.left().isPresent()).toList();
+  }
+
+  /** Returns the one value of a type that is kept for as long as these appointments are in use. */
+  public <T> T derived(Class<T> type, Supplier<T> derivation) {
+    return type.cast(derived.computeIfAbsent(type, unused -> derivation.get()));
   }
 
   public List<Appointment> all() {
