@@ -31,11 +31,11 @@ final class PersonalDataSplitter {
   private static final Set<String> ABSENCE_DATES =
       Set.of(HowToReach.COVERED_FROM, HowToReach.COVERED_UNTIL);
 
-  private final Set<String> personal;
+  private final Framework framework;
   private final List<StoredValue> values = new ArrayList<>();
 
   PersonalDataSplitter(Framework framework) {
-    this.personal = framework.personalFieldIds();
+    this.framework = framework;
   }
 
   /** Returns the entry with commitments in place of its personal values. */
@@ -59,7 +59,7 @@ final class PersonalDataSplitter {
         !(value instanceof Value.NotKnown) && !(value instanceof Value.Personal);
     boolean isPersonal =
         value instanceof Value.Text
-            || personal.contains(field)
+            || framework.isPersonal(field)
             || ABSENCE_DATES.contains(field)
             || entry.what() instanceof FamilyEvent
             || entry.what() instanceof AuditEvent

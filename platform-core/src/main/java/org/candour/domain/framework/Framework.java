@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -316,23 +317,27 @@ public record Framework(
         .collect(Collectors.toMap(Field::id, field -> field, (first, later) -> first));
   }
 
-  /** Returns the ids of the facts and questions that are declared personal anywhere. */
-  public Set<String> personalFieldIds() {
-    return Stream.of(
-            facts.values().stream(),
-            appointmentAsks.values().stream(),
-            PartsById.of(reviews).derived("personal", this::personalReviewQuestions).stream(),
-            ofCase.stream().flatMap(ReviewType::questions))
-        .flatMap(fields -> fields.filter(Field::personal))
-        .map(Field::id)
-        .collect(Collectors.toUnmodifiableSet());
+  /** Returns whether any fact or question with this id holds personal data. */
+  public boolean isPersonal(String fieldId) {
+    return personalIds(facts, Stream::of).contains(fieldId)
+        || personalIds(appointmentAsks, Stream::of).contains(fieldId)
+        || personalIds(reviews, ReviewType::questions).contains(fieldId)
+        || ofCase.stream()
+            .flatMap(ReviewType::questions)
+            .anyMatch(field -> field.personal() && field.id().equals(fieldId));
   }
 
-  private List<Field> personalReviewQuestions() {
-    return reviews.values().stream()
-        .flatMap(ReviewType::questions)
-        .filter(Field::personal)
-        .toList();
+  private static <T> Set<String> personalIds(
+      Map<String, T> parts, Function<T, Stream<Field>> fields) {
+    return PartsById.of(parts)
+        .derived(
+            "personal",
+            () ->
+                parts.values().stream()
+                    .flatMap(fields)
+                    .filter(Field::personal)
+                    .map(Field::id)
+                    .collect(Collectors.toUnmodifiableSet()));
   }
 
   /** Returns the first fact whose id matches a constant pattern. */

@@ -109,9 +109,13 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   public Parties parties() {
     AccessRecord record = AccessRecord.of(caseFile.journal());
     Map<String, Party> all = new LinkedHashMap<>();
-    Stream.concat(currentParties(record).stream(), new LegacyAgencyAccess(caseFile).all())
+    List<Involvement> involved = involvements();
+    AgencyParties agencies = new AgencyParties(caseFile, whole, record);
+    Stream.concat(
+            currentParties(record, involved, agencies).stream(),
+            new LegacyAgencyAccess(caseFile).all())
         .forEach(party -> all.putIfAbsent(party.code(), party));
-    Map<String, List<Party>> listed = new LinkedHashMap<>(readers(record));
+    Map<String, List<Party>> listed = new LinkedHashMap<>(readers(record, involved, agencies));
     whole.reviews().stream()
         .filter(BlindSteps::pendingIn)
         .forEach(review -> listed.remove(review.review()));
@@ -124,7 +128,8 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     if (record.excluded().containsKey(profile.person())) {
       return Set.of();
     }
-    Map<String, List<Party>> readers = readers(record);
+    Map<String, List<Party>> readers =
+        readers(record, involvements(), new AgencyParties(caseFile, whole, record));
     readers
         .values()
         .removeIf(
@@ -138,14 +143,13 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   }
 
   /** The full readers of each review, besides the business unit and the scrutineer. */
-  private Map<String, List<Party>> readers(AccessRecord record) {
-    AgencyParties agencies = new AgencyParties(caseFile, whole, record);
+  private Map<String, List<Party>> readers(
+      AccessRecord record, List<Involvement> involved, AgencyParties agencies) {
     Map<String, List<Party>> readers = new LinkedHashMap<>();
     whole
         .reviews()
         .forEach(review -> readers.put(review.review(), new ArrayList<>(granted(record))));
-    new CaseParticipants(caseFile, whole)
-        .all()
+    involved.stream()
         .filter(Involvement::readsReview)
         .forEach(
             concern ->
@@ -162,6 +166,10 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
     return chairs.isEmpty() ? parties(concern, agencies).toList() : chairs;
   }
 
+  private List<Involvement> involvements() {
+    return new CaseParticipants(caseFile, whole).all().toList();
+  }
+
   private static List<Party> granted(AccessRecord record) {
     return record.given().entrySet().stream()
         .map(
@@ -175,13 +183,14 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
 
   /** Returns the case's current parties, including people granted access on request. */
   private Collection<Party> currentParties(AccessRecord record) {
+    return currentParties(record, involvements(), new AgencyParties(caseFile, whole, record));
+  }
+
+  private Collection<Party> currentParties(
+      AccessRecord record, List<Involvement> involved, AgencyParties agencies) {
     Map<String, Party> all = new LinkedHashMap<>();
-    AgencyParties agencies = new AgencyParties(caseFile, whole, record);
     Stream.concat(
-            agencies.referrers(),
-            new CaseParticipants(caseFile, whole)
-                .all()
-                .flatMap(concern -> parties(concern, agencies)))
+            agencies.referrers(), involved.stream().flatMap(concern -> parties(concern, agencies)))
         .forEach(party -> all.putIfAbsent(party.code(), party));
     granted(record).forEach(party -> all.put(party.code(), party));
     if (whole.matter().isPresent()) {

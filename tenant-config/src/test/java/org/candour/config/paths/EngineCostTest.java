@@ -22,10 +22,10 @@ class EngineCostTest {
   private static final long KB = 1024;
 
   /** The budget, 20% above the measured value. Raise it only deliberately. */
-  private static final long MOST_KB = 1_050;
+  private static final long MOST_KB = 750;
 
   /** The budget for eight times as many entries. */
-  private static final long MOST_KB_OF_MANY = 2_300;
+  private static final long MOST_KB_OF_MANY = 1_750;
 
   @Test
   void with_sixty_entries_and_with_eight_times_as_many() {
