@@ -23,7 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.calendar.DeadlineRecalculator;
 import org.candour.application.journal.JournalWriter;
+import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.request.CommandContext;
+import org.candour.application.request.PartnershipData;
 import org.candour.application.store.JournalRepository;
 import org.candour.application.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
@@ -114,6 +116,23 @@ class DependencyDirectionTest {
             "RestoreEntryWriter") // a database restore is recorded without the engine
         .should()
         .callConstructor(JournalWriter.class, PartnershipId.class, Store.Tx.class, Instant.class)
+        .check(CORE);
+  }
+
+  @Test
+  void every_erasure_goes_through_the_class_that_evicts_cached_cases() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(PersonalValueEraser.class)
+        .should()
+        .callMethodWhere(
+            target(owner(type(JournalRepository.class))).and(target(nameMatching("erase"))))
+        .check(CORE);
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(PartnershipData.class)
+        .should()
+        .callConstructor(PersonalValueEraser.class, PartnershipId.class, Store.Tx.class)
         .check(CORE);
   }
 

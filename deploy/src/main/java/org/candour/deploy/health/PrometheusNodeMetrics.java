@@ -3,6 +3,7 @@ package org.candour.deploy.health;
 import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariPoolMXBean;
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
@@ -31,6 +32,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.candour.application.cdi.SingletonBean;
+import org.candour.application.request.AssessmentCache;
+import org.candour.application.request.ReferenceDataCache;
 import org.candour.deploy.jobs.JobScheduler;
 import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.settings.LastBackup;
@@ -71,6 +74,7 @@ public class PrometheusNodeMetrics {
   private final EnvironmentChecks checks;
   private final FileServicesCheckJob fileServices;
   private final JobScheduler jobs;
+  private final AssessmentCache assessments;
   private @Nullable HTTPServer server;
 
   @Inject
@@ -81,7 +85,9 @@ public class PrometheusNodeMetrics {
       MetricsJob metrics,
       EnvironmentChecks checks,
       FileServicesCheckJob fileServices,
-      JobScheduler jobs) {
+      JobScheduler jobs,
+      ReferenceDataCache cache) {
+    this.assessments = AssessmentCache.of(cache);
     this.jobs = jobs;
     this.config = config;
     this.pool = pool;
@@ -105,6 +111,7 @@ public class PrometheusNodeMetrics {
     registerQueueGauges();
     registerNodeGauges();
     registerJobGauges();
+    registerCacheMetrics();
     try {
       server =
           HTTPServer.builder()
@@ -213,6 +220,34 @@ public class PrometheusNodeMetrics {
         "candour_backup_last_success_timestamp_seconds",
         "When a backup was last made with this node's data directory; 0 if none was.",
         () -> Optional.of((double) backup.time().orElse(Instant.EPOCH).getEpochSecond()));
+  }
+
+  private void registerCacheMetrics() {
+    CounterWithCallback.builder()
+        .name("candour_assessment_cache_requests")
+        .help("Case assessments that were reused (hit) or made (miss).")
+        .labelNames("result")
+        .callback(
+            callback -> {
+              AssessmentCache.Statistics statistics = assessments.statistics();
+              callback.call((double) statistics.hits(), "hit");
+              callback.call((double) statistics.misses(), "miss");
+            })
+        .register(registry);
+    CounterWithCallback.builder()
+        .name("candour_assessment_cache_evictions")
+        .help("Cases removed from the assessment cache for lack of room or by age.")
+        .callback(callback -> callback.call((double) assessments.statistics().evictions()))
+        .register(registry);
+    gauge(
+        "candour_assessment_cache_bytes",
+        "The assessment cache's estimated size and its limit.",
+        "state",
+        callback -> {
+          AssessmentCache.Statistics statistics = assessments.statistics();
+          callback.call((double) statistics.usedBytes(), "used");
+          callback.call((double) statistics.maxBytes(), "max");
+        });
   }
 
   private void gauge(String name, String help, Supplier<Optional<Double>> value) {

@@ -48,7 +48,7 @@ public record ActionAccessPolicy(RequestContext request) {
   /** Returns the visible actions of a case, or empty if there are none for the user. */
   public Optional<VisibleActions> visibleIn(CaseRow row) {
     PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
-    return visibleIn(row, loaded.caseFile(), loaded.assessment());
+    return visiblePlan(loaded.caseFile(), loaded.assessment()).in(row, loaded.caseFile());
   }
 
   /** The same for several cases, read together. The result is by case id. */
@@ -57,24 +57,34 @@ public record ActionAccessPolicy(RequestContext request) {
     List<StoredCase> cases = request.data().listedCases(rows);
     Map<String, VisibleActions> visible = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
-      visibleIn(rows.get(i), cases.get(i).caseFile())
-          .ifPresent(seen -> visible.put(seen.row().id(), seen));
+      visibleIn(rows.get(i), cases.get(i)).ifPresent(seen -> visible.put(seen.row().id(), seen));
     }
     return visible;
   }
 
   /** The business unit sees the whole plan, whatever state the case's steps are in. */
-  private Optional<VisibleActions> visibleIn(CaseRow row, CaseFile caseFile) {
+  private Optional<VisibleActions> visibleIn(CaseRow row, StoredCase listed) {
+    CaseFile caseFile = listed.caseFile();
     if (request.caller().inBusinessUnit()
         && !Engine.access(caseFile).excluded().containsKey(request.person())) {
       return Optional.of(
           new VisibleActions(row, caseFile, true, CaseActions.in(caseFile, request.now())));
     }
-    return visibleIn(row, caseFile, Engine.assess(caseFile, request.now(), request.now()));
+    return listed
+        .view(request, VisiblePlan.class, whole -> visiblePlan(caseFile, whole))
+        .in(row, caseFile);
   }
 
-  private Optional<VisibleActions> visibleIn(
-      CaseRow row, CaseFile caseFile, Assessment assessment) {
+  /** The part of {@link VisibleActions} that is cached for each reader. */
+  private record VisiblePlan(boolean whole, CaseActions actions) {
+    Optional<VisibleActions> in(CaseRow row, CaseFile caseFile) {
+      return whole || !actions.plan().isEmpty()
+          ? Optional.of(new VisibleActions(row, caseFile, whole, actions))
+          : Optional.empty();
+    }
+  }
+
+  private VisiblePlan visiblePlan(CaseFile caseFile, Assessment assessment) {
     CaseVisibilityFilter visibility =
         Engine.visibility(caseFile, assessment, request.accessProfile());
     boolean whole =
@@ -82,9 +92,7 @@ public record ActionAccessPolicy(RequestContext request) {
             && Engine.outstandingDeclarations(caseFile, assessment, request.person()).isEmpty();
     ActionPlan plan =
         whole ? visibility.of(assessment).assessment().plan() : visibility.ownActions();
-    return whole || !plan.isEmpty()
-        ? Optional.of(new VisibleActions(row, caseFile, whole, CaseActions.of(assessment, plan)))
-        : Optional.empty();
+    return new VisiblePlan(whole, CaseActions.of(assessment, plan));
   }
 
   private Authority authority() {

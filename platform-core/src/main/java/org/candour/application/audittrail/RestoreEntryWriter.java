@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.journal.JournalWriter;
-import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.PartnershipData;
@@ -103,7 +102,7 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
             ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), what)
             : List.of(what);
     append(subject, id, before, events);
-    new PersonalValueEraser(p, tx).remove(id, before.entries(), events, now);
+    data.eraseValues(id, before.entries(), events, now);
     if (subject.kind() == JournalSubject.Kind.CASE) {
       reproject(id, data.journal(subject, id));
       if (whole) {

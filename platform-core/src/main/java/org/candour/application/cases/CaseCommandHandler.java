@@ -26,7 +26,6 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
-import org.candour.application.store.StoredEntry;
 import org.candour.application.store.matters.MatterRepository;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
@@ -101,8 +100,7 @@ public record CaseCommandHandler(CommandContext context) {
   public Optional<UpdatedCase> appendIfAccepted(
       CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
     Proposal proposal = context.proposal(what).notBefore(journal.entries());
-    return Engine.validate(context.data().asCaseFile(row.id(), journal), proposal)
-            instanceof Ruling.Admitted admitted
+    return ruling(row, journal, proposal) instanceof Ruling.Admitted admitted
         ? Optional.of(write(row, journal, admitted.entries()))
         : Optional.empty();
   }
@@ -111,14 +109,24 @@ public record CaseCommandHandler(CommandContext context) {
       CaseRow row, PartnershipData.Journal journal, List<JournalEntry> entries) {
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
-    Derived derived = derived(row.id(), all);
     Optional<Assessment> before = context.data().cachedAssessment(row.id(), journal);
-    context.data().markChanged(row.id());
     JournalWriter writer = context.writer();
-    List<StoredEntry> stored =
+    JournalWriter.Appended stored =
         writer.appendAndReturnStored(
             row.id(), entries, journal.head(), context.caller().framework());
-    ByteString head = context.data().appended(row.id(), stored);
+    ByteString head = stored.head();
+    Derived derived;
+    if (latest(all).isAfter(context.now())) { // a current assessment would omit the new entries
+      context.data().markChanged(row.id());
+      derived = derived(row.id(), all);
+    } else {
+      derived =
+          context
+              .data()
+              .appended(row.id(), stored, context.now())
+              .map(loaded -> derived(loaded.caseFile(), loaded.assessment()))
+              .orElseGet(() -> derived(row.id(), all));
+    }
     writer.updateCase(
         row.id(), derived.after(), head, derived.projection(), context.data().calendar());
     CaseListeners.publish(context, new CaseUpdate(row.id(), all, entries, before, derived.after()));
@@ -130,7 +138,10 @@ public record CaseCommandHandler(CommandContext context) {
 
   private Derived derived(String id, List<JournalEntry> all) {
     CaseFile appended = context.data().asCaseFile(id, all);
-    Assessment after = Engine.assess(appended, latest(all), context.now());
+    return derived(appended, Engine.assess(appended, latest(all), context.now()));
+  }
+
+  private static Derived derived(CaseFile appended, Assessment after) {
     return new Derived(
         after, CaseAccessProjection.of(Engine.parties(appended, after), Engine.access(appended)));
   }

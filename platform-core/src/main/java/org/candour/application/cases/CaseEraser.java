@@ -11,7 +11,6 @@ import org.candour.application.store.CaseRow;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
-import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -31,13 +30,11 @@ record CaseEraser(CaseCommandHandler cases) {
             Engine.validate(
                 cases.context().data().asCaseFile(row.id(), journal),
                 cases.context().proposal(what).notBefore(journal.entries())));
-    PartnershipId partnership = cases.context().partnership();
     cases
         .context()
         .writer()
         .append(row.id(), entries, journal.head(), cases.context().caller().framework());
-    new PersonalValueEraser(partnership, cases.context().tx())
-        .remove(row.id(), journal.entries(), what, cases.context().now());
+    cases.context().data().eraseValues(row.id(), journal.entries(), what, cases.context().now());
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
     CaseListeners.enqueueWebhooks(
         cases.context(),
@@ -48,7 +45,6 @@ record CaseEraser(CaseCommandHandler cases) {
   private CaseCommandHandler.UpdatedCase reloadAndReproject(CaseRow row) {
     PartnershipData.Journal left =
         cases.context().data().journal(JournalSubject.ofCase(row.id()), row.id());
-    cases.context().data().markChanged(row.id());
     CaseFile caseFile = cases.context().data().asCaseFile(row.id(), left);
     Assessment after = Engine.assess(caseFile, cases.latest(left.entries()), cases.context().now());
     cases

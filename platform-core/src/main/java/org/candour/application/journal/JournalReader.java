@@ -37,19 +37,14 @@ public final class JournalReader {
   /** Fills in the personal values that have not been erased. */
   public static List<JournalEntry> withPersonalValues(
       List<JournalEntry> sealed, List<StoredValue> values) {
-    Map<String, Value> open = new HashMap<>();
+    Map<String, ByteString> open = new HashMap<>();
     for (StoredValue value : values) {
-      open.put(
-          value.id(),
-          value
-              .content()
-              .map(c -> JournalFormat.readValue(c.array()))
-              .orElseGet(Value.Erased::new));
+      value.content().ifPresent(content -> open.put(value.id(), content));
     }
     return sealed.stream().map(entry -> withPersonalValues(entry, open)).toList();
   }
 
-  private static JournalEntry withPersonalValues(JournalEntry entry, Map<String, Value> open) {
+  private static JournalEntry withPersonalValues(JournalEntry entry, Map<String, ByteString> open) {
     Map<String, Value> sealed = entry.what().answers();
     if (sealed.isEmpty() || sealed.values().stream().noneMatch(Value.Personal.class::isInstance)) {
       return entry;
@@ -59,13 +54,15 @@ public final class JournalReader {
     return entry.withEvent(entry.what().withAnswers(answers));
   }
 
-  private static Value withPersonalValues(Value value, Map<String, Value> open) {
-    return value instanceof Value.Personal personal
-        ? new Value.Personal(
-            personal.id(),
-            personal.commitment(),
-            open.getOrDefault(personal.id(), new Value.Erased()))
-        : value;
+  private static Value withPersonalValues(Value value, Map<String, ByteString> open) {
+    if (!(value instanceof Value.Personal personal)) {
+      return value;
+    }
+    ByteString content = open.get(personal.id());
+    return new Value.Personal(
+        personal.id(),
+        personal.commitment(),
+        content == null ? new Value.Erased() : JournalFormat.readValue(content.array()));
   }
 
   /**

@@ -14,6 +14,7 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.DueRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredEntry;
+import org.candour.application.store.StoredValue;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.EntryContent;
@@ -52,11 +53,23 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
   /** Appends the entries and returns the new head of the hash chain. */
   public ByteString append(
       String id, List<JournalEntry> entries, ByteString head, Framework framework) {
-    return appendAndReturnStored(id, entries, head, framework).get(entries.size() - 1).hash();
+    return appendAndReturnStored(id, entries, head, framework).head();
+  }
+
+  /** Newly appended entries and their personal values, as stored. */
+  public record Appended(List<StoredEntry> entries, List<StoredValue> values) {
+    /** Returns the head of the hash chain before these entries. */
+    public ByteString previous() {
+      return entries.get(0).previous();
+    }
+
+    public ByteString head() {
+      return entries.get(entries.size() - 1).hash();
+    }
   }
 
   /** Appends the entries and returns them in stored form. */
-  public List<StoredEntry> appendAndReturnStored(
+  public Appended appendAndReturnStored(
       String id, List<JournalEntry> entries, ByteString head, Framework framework) {
     PersonalDataSplitter splitter = new PersonalDataSplitter(framework);
     ByteString previous = head;
@@ -67,7 +80,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       previous = stored.hash();
     }
     tx.journals().append(p, chained, splitter.values());
-    return chained;
+    return new Appended(chained, splitter.values());
   }
 
   private StoredEntry stored(String id, JournalEntry entry, ByteString previous) {

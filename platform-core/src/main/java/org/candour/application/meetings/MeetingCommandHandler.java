@@ -141,7 +141,7 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
         journal,
         CommandContext.requireAccepted(
             Engine.validate(bodyFile(journal, Optional.empty()), change().proposal(what))));
-    new PersonalValueEraser(partnership(), tx()).remove(subject(), journal.entries(), what, now());
+    change().data().eraseValues(subject(), journal.entries(), what, now());
     return journal();
   }
 

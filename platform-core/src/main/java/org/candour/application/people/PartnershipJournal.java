@@ -14,7 +14,6 @@ import org.candour.application.command.PeopleCommand;
 import org.candour.application.command.PersonCommand;
 import org.candour.application.journal.AppointmentRowMapper;
 import org.candour.application.journal.JournalWriter;
-import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
@@ -106,8 +105,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   public PartnershipData.Journal erase(
       PartnershipData.Journal journal, Proposal proposal, Framework framework) {
     append(journal, proposal, false, framework);
-    new PersonalValueEraser(p, tx)
-        .remove(Ids.ofPartnership(p), journal.entries(), proposal.what(), now);
+    data.eraseValues(Ids.ofPartnership(p), journal.entries(), proposal.what(), now);
     return projected(journal, journal());
   }
 

@@ -1,6 +1,7 @@
 package org.candour.application.request;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.journal.JournalReader;
+import org.candour.application.journal.JournalWriter;
+import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.PersonRow;
 import org.candour.application.store.Store;
@@ -27,12 +30,14 @@ import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -57,9 +62,11 @@ public final class PartnershipData {
   private final boolean hasAccountRequests;
   private final Map<String, Loaded> cases = new HashMap<>();
   private final Map<List<Object>, AccessProfile> profiles = new HashMap<>();
+  private final Map<LocalDate, Map<PersonId, Set<PersonId>>> coverByDay = new HashMap<>();
   private final Set<String> created = new HashSet<>();
   private final Set<String> written = new HashSet<>();
   private final CaseJournalCache cache;
+  private final AssessmentCache assessments;
   private final Function<StoredCalendar, WorkingCalendar> versions;
   private final Set<PersonId> reached;
   private final Map<PersonId, PersonRow> contactDetails;
@@ -95,6 +102,7 @@ public final class PartnershipData {
     this.accounts = data.accounts();
     this.referenceDataCache = referenceDataCache;
     this.cache = referenceDataCache.recentJournals();
+    this.assessments = cache.assessments();
     this.versions = version -> referenceDataCache.calendar(data.region(), version);
   }
 
@@ -178,6 +186,10 @@ public final class PartnershipData {
     public static Journal empty() {
       return new Journal(List.of(), ByteString.of(HashChain.start()));
     }
+
+    Journal plus(List<JournalEntry> more, ByteString newHead) {
+      return new Journal(Stream.concat(entries.stream(), more.stream()).toList(), newHead);
+    }
   }
 
   public Journal journal(JournalSubject subject, String id) {
@@ -203,10 +215,6 @@ public final class PartnershipData {
     List<StoredValue> values = tx.journals().values(p, id);
     ByteString head = stored.get(stored.size() - 1).hash();
     return new Journal(JournalReader.read(subject, stored, values), head);
-  }
-
-  private Journal journal(CaseRow row) {
-    return withPersonalValues(cache.load(p, row, tx.journals()), row.id());
   }
 
   private Journal withPersonalValues(Journal sealed, String id) {
@@ -237,8 +245,8 @@ public final class PartnershipData {
   }
 
   /**
-   * The same for the cases on a page, whose journals are taken from the shared cache and added to
-   * it while it has room. Work on all of a partnership's cases would fill it.
+   * The same for the cases on a page, which are taken from the shared caches and added to them
+   * while they have room. Work on all of a partnership's cases would fill them.
    */
   public List<StoredCase> listedCases(List<CaseRow> rows) {
     return written.isEmpty() && rows.size() <= BatchedCases.MAX_CASES
@@ -250,33 +258,43 @@ public final class PartnershipData {
     Map<String, List<StoredEntry>> entries =
         tx.journals().ofAll(p, rows.stream().map(CaseRow::id).toList()).stream()
             .collect(Collectors.groupingBy(StoredEntry::subject));
-    return withPersonalValues(
-        rows,
-        id ->
-            JournalReader.withCommitments(
-                JournalSubject.ofCase(id), entries.getOrDefault(id, List.of())));
+    Map<String, List<StoredValue>> values = valuesOf(rows);
+    List<StoredCase> batch = new ArrayList<>();
+    for (CaseRow row : rows) {
+      List<JournalEntry> journal =
+          JournalReader.read(
+              JournalSubject.ofCase(row.id()),
+              entries.getOrDefault(row.id(), List.of()),
+              values.getOrDefault(row.id(), List.of()));
+      batch.add(new StoredCase(row.reference(), asCaseFile(row.id(), journal)));
+    }
+    return batch;
   }
 
   private List<StoredCase> loadCachedBatch(List<CaseRow> rows) {
     Map<String, Journal> journals = cache.loadAll(p, rows, tx.journals());
-    return withPersonalValues(rows, id -> journals.getOrDefault(id, Journal.empty()).entries());
+    Map<String, List<StoredValue>> valuesByCase = valuesOf(rows);
+    List<StoredCase> batch = new ArrayList<>();
+    for (CaseRow row : rows) {
+      Journal sealed = journals.getOrDefault(row.id(), Journal.empty());
+      List<StoredValue> values = valuesByCase.getOrDefault(row.id(), List.of());
+      AssessedCase shared =
+          assessments.getListed(
+              new JournalKey(p, row.id()),
+              inputs(sealed.head(), values),
+              () -> JournalReader.withPersonalValues(sealed.entries(), values));
+      batch.add(StoredCase.cached(row.reference(), shared));
+    }
+    return batch;
   }
 
-  private List<StoredCase> withPersonalValues(
-      List<CaseRow> rows, Function<String, List<JournalEntry>> entries) {
-    Map<String, List<StoredValue>> values =
-        tx.journals().valuesOfAll(p, rows.stream().map(CaseRow::id).toList()).stream()
-            .collect(Collectors.groupingBy(StoredValue::subject));
-    return rows.stream()
-        .map(
-            row ->
-                new StoredCase(
-                    row.reference(),
-                    asCaseFile(
-                        row.id(),
-                        JournalReader.withPersonalValues(
-                            entries.apply(row.id()), values.getOrDefault(row.id(), List.of())))))
-        .toList();
+  private Map<String, List<StoredValue>> valuesOf(List<CaseRow> rows) {
+    return tx.journals().valuesOfAll(p, rows.stream().map(CaseRow::id).toList()).stream()
+        .collect(Collectors.groupingBy(StoredValue::subject));
+  }
+
+  private CaseInputs inputs(ByteString head, List<StoredValue> values) {
+    return new CaseInputs(head, values, history, calendar, appointments);
   }
 
   /** Finds a case by its exact reference or by a loosely typed form of it. */
@@ -313,24 +331,56 @@ public final class PartnershipData {
   }
 
   /** A case as loaded in this transaction. */
-  public record Loaded(Journal journal, CaseFile caseFile, Assessment assessment) {}
+  public static final class Loaded {
+    private final AssessedCase shared;
+    private final Assessment assessment;
+
+    private Loaded(AssessedCase shared, java.time.Instant now) {
+      this.shared = shared;
+      this.assessment = shared.at(now);
+    }
+
+    public Journal journal() {
+      return new Journal(caseFile().journal(), shared.inputs().head());
+    }
+
+    public CaseFile caseFile() {
+      return shared.caseFile();
+    }
+
+    public Assessment assessment() {
+      return assessment;
+    }
+
+    AccessDecision accessOf(PersonId person) {
+      return shared.forReader(
+          person,
+          AccessDecision.class,
+          assessment.about(),
+          () -> Engine.checkAccess(caseFile(), assessment, person));
+    }
+  }
 
   /** Loads a case, caching it until it is written to. */
   public Loaded caseFile(String caseId, java.time.Instant now) {
-    return cases.computeIfAbsent(
-        caseId, id -> loaded(id, journal(JournalSubject.ofCase(id), id), now));
+    return cases.computeIfAbsent(caseId, id -> loaded(id, cache.load(p, id, tx.journals()), now));
   }
 
   /** Loads a case from its row, which is faster if the journal is in the shared cache. */
   public Loaded caseFile(CaseRow row, java.time.Instant now) {
     return written.contains(row.id())
         ? caseFile(row.id(), now)
-        : cases.computeIfAbsent(row.id(), id -> loaded(id, journal(row), now));
+        : cases.computeIfAbsent(row.id(), id -> loaded(id, cache.load(p, row, tx.journals()), now));
   }
 
-  private Loaded loaded(String id, Journal journal, java.time.Instant now) {
-    CaseFile caseFile = asCaseFile(id, journal);
-    return new Loaded(journal, caseFile, Engine.assess(caseFile, now, now));
+  private Loaded loaded(String id, Journal sealed, java.time.Instant now) {
+    List<StoredValue> values = tx.journals().values(p, id);
+    AssessedCase shared =
+        assessments.get(
+            new JournalKey(p, id),
+            inputs(sealed.head(), values),
+            () -> JournalReader.withPersonalValues(sealed.entries(), values));
+    return new Loaded(shared, now);
   }
 
   /**
@@ -351,10 +401,48 @@ public final class PartnershipData {
     return created.contains(caseId);
   }
 
-  /** Adds newly appended entries to the journal cache, and returns the new head of the chain. */
-  public ByteString appended(String caseId, List<StoredEntry> entries) {
-    cache.appended(p, caseId, entries);
-    return entries.get(entries.size() - 1).hash();
+  /**
+   * Adds newly appended entries to the caches, in the form in which the next request will read
+   * them.
+   *
+   * @return the case with those entries; empty if this transaction had not loaded it
+   */
+  public Optional<Loaded> appended(
+      String caseId, JournalWriter.Appended stored, java.time.Instant now) {
+    JournalKey key = new JournalKey(p, caseId);
+    Loaded before = cases.get(caseId);
+    markChanged(caseId);
+    List<JournalEntry> sealed =
+        JournalReader.withCommitments(JournalSubject.ofCase(caseId), stored.entries());
+    cache.appended(key, stored.previous(), sealed, stored.head());
+    if (before == null || !before.journal().head().equals(stored.previous())) {
+      return Optional.empty();
+    }
+    List<StoredValue> values = new ArrayList<>(before.shared.inputs().values());
+    values.addAll(stored.values());
+    // a new entry may repeat the commitment to an earlier value
+    Journal journal =
+        before.journal().plus(JournalReader.withPersonalValues(sealed, values), stored.head());
+    Loaded after =
+        new Loaded(assessments.get(key, inputs(stored.head(), values), journal::entries), now);
+    cases.put(caseId, after);
+    return Optional.of(after);
+  }
+
+  /**
+   * Removes the values that these events erase from the database and from this node's memory. All
+   * the partnership's cases are evicted, since they also refer to its people and organisations.
+   *
+   * @param journal the entries as they were before the erasure
+   */
+  public void eraseValues(
+      String subject,
+      List<JournalEntry> journal,
+      List<JournalEvent> events,
+      java.time.Instant now) {
+    new PersonalValueEraser(p, tx).remove(subject, journal, events, now);
+    markChanged(subject);
+    assessments.evict(p);
   }
 
   /** Marks a case as written to, which evicts it from this transaction's cache. */
@@ -424,13 +512,15 @@ public final class PartnershipData {
 
   /** Returns the people for whom the given person covers on a day. */
   public Set<PersonId> coveredBy(PersonId person, LocalDate day) {
+    return coverByDay.computeIfAbsent(day, this::coveredOn).getOrDefault(person, Set.of());
+  }
+
+  private Map<PersonId, Set<PersonId>> coveredOn(LocalDate day) {
     return contactDetails.keySet().stream()
-        .filter(
-            other ->
-                cover(other, day)
-                    .filter(coverPeriod -> coverPeriod.by().equals(person))
-                    .isPresent())
-        .collect(Collectors.toUnmodifiableSet());
+        .filter(absent -> cover(absent, day).isPresent())
+        .collect(
+            Collectors.groupingBy(
+                absent -> cover(absent, day).orElseThrow().by(), Collectors.toUnmodifiableSet()));
   }
 
   /** Clears the cached names after a name has been written. */

@@ -84,7 +84,7 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
 
   public Optional<OpenedCase> open(CaseRow row) {
     PartnershipData.Loaded file = data.caseFile(row, now);
-    AccessDecision access = Engine.checkAccess(file.caseFile(), file.assessment(), person());
+    AccessDecision access = file.accessOf(person());
     return access.open()
         ? Optional.of(
             new OpenedCase(
@@ -100,7 +100,7 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   /** Returns whether the caller has access to the case. */
   public boolean hasAccess(String caseId) {
     PartnershipData.Loaded file = data.caseFile(caseId, now);
-    return Engine.checkAccess(file.caseFile(), file.assessment(), person()).open();
+    return file.accessOf(person()).open();
   }
 
   /** Whether they have access to the case of this id and read this review of it in full. */

@@ -1,36 +1,48 @@
 package org.candour.application.request;
 
-import java.util.ArrayList;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.journal.JournalReader;
 import org.candour.application.store.JournalRepository;
 import org.candour.application.store.StoredEntry;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
- * An LRU cache of the journals of partnerships and bodies.
+ * A cache of the journals that are read without a case row, such as those of partnerships and
+ * bodies.
  *
  * <p>Like {@link CaseJournalCache}, it holds commitments and no personal values. Each use reads the
  * last cached entry again and compares its hash, which detects a rollback or a restore.
  */
 final class SharedJournalCache {
-  private final RecentJournals kept;
+  private static final int MIN_MEGABYTES = 36;
+
+  private final BoundedCache<PartnershipData.Journal> kept;
 
   SharedJournalCache() {
-    kept = new RecentJournals();
+    this(storage());
   }
 
-  SharedJournalCache(int maxEntries) {
-    kept = new RecentJournals(maxEntries);
+  SharedJournalCache(BoundedCache<PartnershipData.Journal> kept) {
+    this.kept = kept;
+  }
+
+  /** Creates room for journals, sized for this JVM's heap. */
+  static BoundedCache<PartnershipData.Journal> storage() {
+    return storage(BoundedCache.shareOfHeap(MIN_MEGABYTES));
+  }
+
+  static BoundedCache<PartnershipData.Journal> storage(long maxBytes) {
+    return new BoundedCache<>(
+        Caffeine.newBuilder(), maxBytes, journal -> CaseSize.ENTRY * journal.entries().size());
   }
 
   /** Returns a journal as this transaction sees it, without personal values. */
   PartnershipData.Journal load(
       PartnershipId partnership, JournalSubject subject, String id, JournalRepository journals) {
-    List<String> key = List.of(partnership.value(), id);
+    JournalKey key = new JournalKey(partnership, id);
     Optional<PartnershipData.Journal> known = kept.get(key);
     if (known.isPresent()) {
       List<StoredEntry> fromLast =
@@ -43,17 +55,15 @@ final class SharedJournalCache {
   }
 
   private PartnershipData.Journal extend(
-      List<String> key,
+      JournalKey key,
       JournalSubject subject,
       PartnershipData.Journal known,
       List<StoredEntry> more) {
     if (more.isEmpty()) {
       return known;
     }
-    List<JournalEntry> all = new ArrayList<>(known.entries());
-    all.addAll(JournalReader.withCommitments(subject, more));
     PartnershipData.Journal journal =
-        new PartnershipData.Journal(List.copyOf(all), more.get(more.size() - 1).hash());
+        known.plus(JournalReader.withCommitments(subject, more), more.get(more.size() - 1).hash());
     kept.put(key, journal);
     return journal;
   }

@@ -97,13 +97,15 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
     Map<String, CaseProgress> progress = new HashMap<>();
     List<StoredCase> stored = request.data().listedCases(cases);
     for (int i = 0; i < cases.size(); i++) {
-      progress.put(cases.get(i).id(), visibleIn(stored.get(i).caseFile()));
+      StoredCase listed = stored.get(i);
+      progress.put(
+          cases.get(i).id(),
+          listed.view(request, CaseProgress.class, whole -> visibleIn(listed.caseFile(), whole)));
     }
     return progress;
   }
 
-  private CaseProgress visibleIn(CaseFile caseFile) {
-    Assessment assessment = Engine.assess(caseFile, request.now(), request.now());
+  private CaseProgress visibleIn(CaseFile caseFile, Assessment assessment) {
     CaseProgress nothing = new CaseProgress(List.of(), List.of());
     if (!Engine.checkAccess(caseFile, assessment, request.accessProfile()).open()) {
       return nothing;

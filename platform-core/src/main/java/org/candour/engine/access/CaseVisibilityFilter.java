@@ -52,6 +52,11 @@ public record CaseVisibilityFilter(
     this(caseFile, now, person, Optional.empty());
   }
 
+  /** Whether any review has a pair of blind steps that is still incomplete. */
+  public static boolean hasPendingBlindSteps(Assessment assessment) {
+    return assessment.reviews().stream().anyMatch(BlindSteps::pendingIn);
+  }
+
   private CaseReader reader() {
     return new CaseReader(caseFile, now, person, profile);
   }

@@ -130,6 +130,12 @@ public record Assessment(
         plan);
   }
 
+  /** Returns a copy for a later instant within its {@link AssessmentValidity validity}. */
+  public Assessment advancedTo(Instant now) {
+    return new Assessment(
+        now, now, reference, facts, reviews, itself, findings, mistake, toLookAt, plan);
+  }
+
   /** Returns a copy with the case's final reference. */
   public Assessment called(String given) {
     return new Assessment(

@@ -1,6 +1,7 @@
 package org.candour.engine.assessment;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import org.candour.domain.pathway.TimeLimitShape;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.DeadlineCalculation;
 import org.candour.domain.time.EventTime;
+import org.candour.domain.time.Limit;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.assessment.StepStatus.State;
 
@@ -68,9 +70,11 @@ record LeadTime(ReviewType type, Function<String, StepStatus> steps, WorkingCale
   /** Until the earlier step is done, count from today, which is the soonest it can be done. */
   private EarliestDate opening(Step first, TimeLimit limit, Instant about) {
     StepStatus status = steps.apply(first.id());
-    EventTime from = status.met().orElse(new AtInstant(about));
-    DeadlineCalculation opens =
-        ((TimeLimitShape.Ahead) limit.shape()).gap().gap().from(from, calendar);
+    Limit gap = ((TimeLimitShape.Ahead) limit.shape()).gap().gap();
+    // A lead time is never in hours, so seconds would only make each assessment differ.
+    Instant soonest = about.truncatedTo(ChronoUnit.MINUTES);
+    EventTime from = status.met().orElse(new AtInstant(soonest));
+    DeadlineCalculation opens = gap.from(from, calendar);
     String counted =
         status.met().isPresent()
             ? ". Counted from: “" + first.name() + "”."

@@ -138,7 +138,8 @@ class SharedJournalCacheTest {
   @Test
   void is_dropped_when_it_outgrows_the_cache(TestStore db) {
     PanelFixture at = begun(db);
-    SharedJournalCache cache = new SharedJournalCache(2);
+    SharedJournalCache cache =
+        new SharedJournalCache(SharedJournalCache.storage(2 * CaseSize.ENTRY));
     assertThat(load(cache, db).get(0)).isSameAs(load(cache, db).get(0));
 
     name(at, "bob", "Bob Shaw");

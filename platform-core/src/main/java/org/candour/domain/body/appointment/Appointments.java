@@ -116,6 +116,11 @@ public final class Appointments {
         : new Appointments(all.stream().filter(gone.negate()).toList());
   }
 
+  /** Returns the instants at which appointments were ended during a day. */
+  public List<Instant> departures() {
+    return left.stream().map(appointment -> appointment.left().orElseThrow()).toList();
+  }
+
   /** Returns a copy without the given appointment. */
   public Appointments without(Appointment appointment) {
     return new Appointments(all.stream().filter(a -> !a.equals(appointment)).toList());

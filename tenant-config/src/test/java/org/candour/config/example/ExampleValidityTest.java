@@ -1,0 +1,86 @@
+package org.candour.config.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.candour.application.journal.ProgressProjector;
+import org.candour.config.BundledFrameworks;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.StepDeadline;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks the intervals for which assessments are cached. The short suite takes a fixed sample. */
+@DisplayName("A bundled example's case is the same at both ends of a validity interval")
+class ExampleValidityTest {
+  private static final int SAMPLE_EVERY = Boolean.getBoolean("candour.test.whole") ? 1 : 25;
+
+  @ParameterizedTest
+  @MethodSource("org.candour.config.BundledFrameworks#partnerships")
+  void now_and_around_its_deadlines(PartnershipId partnership) {
+    Framework framework = BundledFrameworks.framework(partnership);
+    WorkingCalendar calendar = BankHolidays.of(framework.bankHolidays());
+    ExampleSuite suite = BundledFrameworks.examples(partnership);
+    List<Example> examples = suite.all();
+    int intervals = 0;
+    for (int i = 0; i < examples.size(); i += SAMPLE_EVERY) {
+      Example example = suite.withInheritedActions(examples.get(i), new LinkedHashSet<>());
+      ExampleRun run = new ExampleRun(framework, calendar, example);
+      example.given().forEach(action -> new ExampleActionRunner(run, example).perform(action));
+      new ExampleActionRunner(run, example).perform(example.when());
+      if (run.isCaseOpened()) {
+        for (Instant start : starts(run)) {
+          assertSameAtBothEnds(example, run.caseFile(), start);
+          intervals++;
+        }
+      }
+    }
+    assertThat(intervals).isPositive();
+  }
+
+  /** Now, and either side of the next limit and of every limit that ends during a day. */
+  private static Set<Instant> starts(ExampleRun run) {
+    NavigableSet<Instant> limits = new TreeSet<>();
+    for (StepDeadline due : run.status().open()) {
+      due.dueBefore().ifPresent(limits::add);
+      due.opens().ifPresent(opens -> limits.add(opens.reached()));
+    }
+    Set<Instant> starts = new TreeSet<>(Set.of(run.now()));
+    for (Instant limit : limits.tailSet(run.now(), false)) {
+      if (starts.size() == 1 || !limit.equals(LondonTime.startOf(LondonTime.dayOf(limit)))) {
+        starts.add(limit.minusSeconds(90));
+        starts.add(limit);
+      }
+    }
+    return starts;
+  }
+
+  private static void assertSameAtBothEnds(Example example, CaseFile caseFile, Instant start) {
+    Assessment first = Engine.assess(caseFile, start, start);
+    Instant end = Engine.validUntil(caseFile, first).minusNanos(1_000);
+    Assessment last = Engine.assess(caseFile, end, end);
+    String interval = example.id() + " from " + start + " to " + end;
+
+    assertThat(end).as(interval).isAfterOrEqualTo(start);
+    assertThat(first.advancedTo(end)).as(interval).isEqualTo(last);
+    assertThat(Engine.parties(caseFile, first))
+        .as(interval)
+        .isEqualTo(Engine.parties(caseFile, last));
+    assertThat(new ProgressProjector(first).project())
+        .as(interval)
+        .isEqualTo(new ProgressProjector(last).project());
+  }
+}
