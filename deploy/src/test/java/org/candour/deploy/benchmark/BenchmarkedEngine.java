@@ -30,6 +30,9 @@ interface BenchmarkedEngine extends AutoCloseable {
   /** Advances the clock, so that once-a-minute work happens again. */
   default void aMinuteLater() {}
 
+  /** Empties every cache of cases. */
+  default void forgetCases() {}
+
   @Override
   default void close() {}
 }

@@ -61,10 +61,10 @@ final class CandourSide implements BenchmarkedEngine {
 
   private final AtomicLong minutes = new AtomicLong();
   private final Store store;
-  private final Casework casework;
+  private final InstantSource clock = () -> Instant.now().plusSeconds(60 * minutes.get());
+  private volatile Casework casework;
 
   CandourSide(Store store) {
-    InstantSource clock = () -> Instant.now().plusSeconds(60 * minutes.get());
     this.store = store;
     this.casework = new Casework(store, new ReferenceDataCache(InstallationFixture.TEXTS), clock);
     PartnershipProvisioner provisioner =
@@ -134,5 +134,12 @@ final class CandourSide implements BenchmarkedEngine {
   @Override
   public void aMinuteLater() {
     minutes.incrementAndGet();
+  }
+
+  @Override
+  public void forgetCases() {
+    casework = new Casework(store, new ReferenceDataCache(InstallationFixture.TEXTS), clock);
+    // loads the policy and people, which a running node already has
+    assertTrue(casework.cases().queries().resolveCaller(WHO).isPresent());
   }
 }

@@ -143,6 +143,7 @@ class DesignLoadBenchmark {
       }
       TimeUnit.NANOSECONDS.sleep(from - System.nanoTime());
       HostedService.Usage before = service.usage();
+      CacheUse cacheBefore = CacheUse.of(service.running().service());
       int logStart = Files.readString(service.running().gcLog()).length();
       Future<List<Double>> packs = threads.submit(() -> busy.buildPacks(until));
       Future<List<Double>> imports = threads.submit(() -> busy.importHistory(until));
@@ -166,6 +167,7 @@ class DesignLoadBenchmark {
           100 * used.service() / elapsed,
           100 * used.database() / elapsed,
           LoadProbe.heap(Files.readString(service.running().gcLog()).substring(logStart)));
+      System.out.println(CacheUse.of(service.running().service()).describeSince(cacheBefore));
       report(samples, from);
       print("packs", packs.get());
       print("imports of " + BusyPartnership.ROWS + " reviews", imports.get());

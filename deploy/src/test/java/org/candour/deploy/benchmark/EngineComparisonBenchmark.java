@@ -26,10 +26,7 @@ class EngineComparisonBenchmark {
   private static final int WARM = 2;
   private static final int RUNS = 3;
 
-  /**
-   * Cases per round. A smaller number is only a smoke test: the JVM is cold and every case is
-   * cached.
-   */
+  /** Cases per round. A smaller number is only a smoke test: the JVM is cold. */
   private static final int CASES = Integer.getInteger("candour.measure.cases", 1_000);
 
   /** One engine and its cases. */
@@ -49,12 +46,10 @@ class EngineComparisonBenchmark {
           * Throughput.perSecond(THREADS, CASES, i -> entries.get(i).forEach(Runnable::run));
     }
 
-    /**
-     * Reads each case once, oldest first. More cases are read between two reads of one than the
-     * service caches.
-     */
+    /** Reads each case once, oldest first, starting with none cached. */
     double readEach() throws Exception {
       side.aMinuteLater();
+      side.forgetCases();
       return Throughput.perSecond(THREADS, cases.size(), i -> side.read(cases.get(i)));
     }
 
