@@ -31,8 +31,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.Lateness;
 import org.candour.engine.reports.ReportTask;
 
@@ -102,7 +100,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .ofCases(
                 request().partnership(),
                 visible.stream().map(review -> review.inCase().id()).toList());
-    Map<String, CaseFile> reporting = casesWithReportToSend(visible);
+    Map<String, StoredCase> reporting = casesWithReportToSend(visible);
     return visible.stream()
         .filter(review -> review.row().phase() != Phase.COMPLETED)
         .map(review -> row(review, meetings, reporting))
@@ -110,18 +108,18 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   }
 
   /** A report's status is not projected, so these cases are read, in one batch. */
-  private Map<String, CaseFile> casesWithReportToSend(List<VisibleProgress.Review> visible) {
+  private Map<String, StoredCase> casesWithReportToSend(List<VisibleProgress.Review> visible) {
     List<CaseRow> cases =
         visible.stream()
             .filter(review -> sendingTask(review).isPresent())
             .map(VisibleProgress.Review::inCase)
             .distinct()
             .toList();
-    Map<String, CaseFile> files = new HashMap<>();
+    Map<String, StoredCase> files = new HashMap<>();
     if (!cases.isEmpty()) {
       List<StoredCase> stored = request().data().listedCases(cases);
       for (int i = 0; i < cases.size(); i++) {
-        files.put(cases.get(i).id(), stored.get(i).caseFile());
+        files.put(cases.get(i).id(), stored.get(i));
       }
     }
     return files;
@@ -137,17 +135,17 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
                     .min(Comparator.comparingInt(OpenTaskRow::priority)));
   }
 
-  private Optional<String> reportTask(String review, CaseFile caseFile) {
-    Instant now = request().now();
-    return Engine.assess(caseFile, now, now)
+  private Optional<String> reportTask(String review, StoredCase listed) {
+    return listed
+        .assessment(request().now())
         .review(review)
-        .flatMap(status -> ReportTask.outstanding(status, caseFile.journal()));
+        .flatMap(status -> ReportTask.outstanding(status, listed.caseFile().journal()));
   }
 
   private LiveReviews.Review row(
       VisibleProgress.Review review,
       List<CaseMeetingRow> meetings,
-      Map<String, CaseFile> reporting) {
+      Map<String, StoredCase> reporting) {
     ReviewProgressRow row = review.row();
     return new LiveReviews.Review(
         review.inCase().reference(),
@@ -161,7 +159,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             review,
             meetings,
             Optional.ofNullable(reporting.get(review.inCase().id()))
-                .flatMap(caseFile -> reportTask(review.row().review(), caseFile))));
+                .flatMap(listed -> reportTask(review.row().review(), listed))));
   }
 
   private Optional<MeetingRow> meeting(VisibleProgress.Review review, List<CaseMeetingRow> all) {
