@@ -72,6 +72,7 @@ public final class PartnershipData {
   private final Map<PersonId, PersonRow> contactDetails;
   private final List<WebhookRow> callbacks;
   private final Directory directory;
+  private final ContactRoster contacts;
   private final PersonAccounts accounts;
   private final ReferenceDataCache referenceDataCache;
   private Optional<Map<String, String>> names;
@@ -99,6 +100,7 @@ public final class PartnershipData {
     this.contactDetails = data.reaches();
     this.callbacks = data.webhooks();
     this.directory = data.directory();
+    this.contacts = data.contacts();
     this.accounts = data.accounts();
     this.referenceDataCache = referenceDataCache;
     this.cache = referenceDataCache.recentJournals();
@@ -118,6 +120,10 @@ public final class PartnershipData {
   /** Returns the named organisations. */
   public Directory directory() {
     return directory;
+  }
+
+  public ContactRoster contacts() {
+    return contacts;
   }
 
   public FrameworkHistory history() {

@@ -37,5 +37,6 @@ record ReferenceData(
     Map<PersonId, PersonRow> reaches,
     List<WebhookRow> webhooks,
     Directory directory,
+    ContactRoster contacts,
     PersonAccounts accounts,
     boolean hasAccountRequests) {}

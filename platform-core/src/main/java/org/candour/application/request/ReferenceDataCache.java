@@ -2,6 +2,7 @@ package org.candour.application.request;
 
 import jakarta.inject.Inject;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.candour.application.store.StoredCalendar;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredFramework;
 import org.candour.application.store.webhooks.WebhookRepository;
+import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
@@ -31,6 +33,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.Engine;
+import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.Directory;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.people.PersonAccounts;
@@ -95,7 +99,14 @@ public class ReferenceDataCache {
                 && cached.history().withdrawn().size() == withdrawn.size()
             ? cached.history()
             : history(partnership, withdrawn, tx);
-    List<PersonRow> people = people(partnership, tx);
+    List<PersonRow> everyone = tx.appointments().people(partnership);
+    List<PersonRow> people = withoutInvitees(everyone);
+    List<Appointment> held =
+        tx.appointments().all(partnership).stream().map(AppointmentRowMapper::appointment).toList();
+    List<Appointment> withReserved = new ArrayList<>(held);
+    if (people.size() < everyone.size()) {
+      withReserved.addAll(reservedAppointments(partnership, tx));
+    }
     List<StoredEntry> journal = tx.journals().of(partnership, Ids.ofPartnership(partnership));
     Directory directory = directory(partnership, journal, tx);
     return new ReferenceData(
@@ -103,12 +114,7 @@ public class ReferenceDataCache {
         history.withOrganisations(directory.asAgencies()),
         region(history, now),
         calendar(partnership, region(history, now), tx),
-        new Appointments(
-            Mergers.appointments(
-                history,
-                tx.appointments().all(partnership).stream()
-                    .map(AppointmentRowMapper::appointment)
-                    .toList())),
+        new Appointments(Mergers.appointments(history, held)),
         names(people),
         people.stream()
             .filter(personRow -> personRow.address().isPresent())
@@ -119,8 +125,25 @@ public class ReferenceDataCache {
             .collect(Collectors.toUnmodifiableMap(PersonRow::person, personRow -> personRow)),
         tx.repository(WebhookRepository.class).all(partnership),
         directory,
+        ContactRoster.of(everyone, Mergers.appointments(history, withReserved)),
         accounts(people),
         !ofKind(journal, AccountConfirmationRequested.class).isEmpty());
+  }
+
+  /** An appointment has no row until its invitee accepts, so these come from the journal. */
+  private List<Appointment> reservedAppointments(PartnershipId partnership, Store.Tx tx) {
+    PartnershipData.Journal sealed =
+        sharedJournals.load(
+            partnership,
+            JournalSubject.ofPartnership(partnership.value()),
+            Ids.ofPartnership(partnership),
+            tx.journals());
+    return Engine.roster(JournalReader.withPersonalValues(sealed.entries(), List.of()), Instant.MAX)
+        .held()
+        .stream()
+        .filter(status -> status.awaitsAcceptance() && !status.withdrawn())
+        .map(AppointmentStatus::appointment)
+        .toList();
   }
 
   private static PersonAccounts accounts(List<PersonRow> people) {
@@ -182,12 +205,12 @@ public class ReferenceDataCache {
 
   /** Returns the names of everyone known to the partnership, by person id. */
   static Map<String, String> names(PartnershipId partnership, Store.Tx tx) {
-    return names(people(partnership, tx));
+    return names(withoutInvitees(tx.appointments().people(partnership)));
   }
 
   /** Excludes pending invitees, who have no roles and cannot be selected anywhere. */
-  private static List<PersonRow> people(PartnershipId partnership, Store.Tx tx) {
-    return tx.appointments().people(partnership).stream()
+  private static List<PersonRow> withoutInvitees(List<PersonRow> everyone) {
+    return everyone.stream()
         .filter(personRow -> !InvitedPerson.isProvisional(personRow.person()))
         .toList();
   }
