@@ -5,8 +5,8 @@ info:
   description: |
     The REST API for multi-tenant safeguarding practice reviews. Each partnership has its own framework.
 
-    This is the description of 2026-12-26: that date is the API version. Clients can request it by sending the
-    header `Candour-Description: 2026-12-26` with every request. Enum codes added later are returned only to
+    This is the description of 2026-12-30: that date is the API version. Clients can request it by sending the
+    header `Candour-Description: 2026-12-30` with every request. Enum codes added later are returned only to
     clients that request a newer version. Other clients get the nearest code that they know.
 
     * The token identifies the caller and the URL identifies the partnership. Permissions come from the
@@ -2995,6 +2995,7 @@ paths:
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/ifMatch"
+        - $ref: "#/components/parameters/prefer"
       requestBody:
         required: true
         content:
@@ -3021,6 +3022,13 @@ paths:
                 value: { do: erase, values: [{ place: 2, field: subject-name }], reason: Erasure asked for by the family and granted., confirm: cannot be undone }
       responses:
         "200": { $ref: "#/components/responses/CaseNow" }
+        "204":
+          description: "The entry was recorded, and the request had `Prefer: return=minimal`."
+          headers:
+            ETag: { $ref: "#/components/headers/ETag" }
+            Preference-Applied:
+              description: Always `return=minimal`.
+              schema: { type: string }
         "400": { $ref: "#/components/responses/BadInput" }
         "401": { $ref: "#/components/responses/NotSignedIn" }
         "403": { $ref: "#/components/responses/NotYours" }
@@ -6210,6 +6218,11 @@ components:
       in: header
       description: The ETag of the state that the request is based on. One quoted tag.
       schema: { type: string, example: '"3f2a"' }
+    prefer:
+      name: Prefer
+      in: header
+      description: "`return=minimal` (RFC 7240) asks for 204 without a body on success. Other preferences are ignored."
+      schema: { type: string, example: return=minimal }
     ifNoneMatch:
       name: If-None-Match
       in: header

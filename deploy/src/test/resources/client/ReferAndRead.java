@@ -35,7 +35,8 @@ public class ReferAndRead extends Program {
             .review("review-1")
             .step("threshold-agreement")
             .answer("strategy-meeting");
-    cases.recordOnCase(where, referred.getReference(), new CaseEntry(agreed), null, null);
+    // The last argument is Prefer or, in a client from before 2026-12-30, a map of extra headers.
+    cases.recordOnCase(where, referred.getReference(), new CaseEntry(agreed), null, null, null);
 
     CaseFile now = cases.getCase(where, referred.getReference(), null, null);
     seen.put("type", now.getReviews().get(0).getType().getId());

@@ -24,12 +24,16 @@ import org.candour.api.filter.Compressed;
 import org.candour.api.filter.OutcomeResponses;
 import org.candour.api.filter.QueryParams;
 import org.candour.api.filter.ResponseContentTag;
+import org.candour.api.filter.ReturnPreference;
 import org.candour.api.json.JsonRequest;
 import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
+import org.candour.application.cases.CaseSubmission;
+import org.candour.application.cases.CaseSubmission.Receipt;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.store.progress.ReviewFilter;
@@ -48,6 +52,9 @@ import org.jspecify.annotations.Nullable;
 public class CasesResource {
   private static final OutcomeResponses<CaseView> RESPONSES =
       new OutcomeResponses<>(CaseResponse::of, CaseView::tag);
+  private static final OutcomeResponses<Receipt> RECEIPTS =
+      new OutcomeResponses<>(
+          receipt -> CaseResponse.of(receipt.view().orElseThrow()), Receipt::tag);
 
   /** Body size limit in bytes. A referral or entry may contain several narratives. */
   private static final int MAX_BODY_BYTES = 256 * 1024;
@@ -157,17 +164,23 @@ public class CasesResource {
       JsonRequest json,
       @Context HttpHeaders headers) {
     TenantUser user = callers.tenantUser(partnership);
-    CaseView view = casework.cases().view(user, reference).orElseThrow(ProblemException::notFound);
-    CaseCommand command = CaseCommandParser.read(json, view.framework());
-    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    CommandOptionsParser options = new CommandOptionsParser(headers);
+    boolean minimal = ReturnPreference.isMinimal(headers.getHeaderString(ReturnPreference.HEADER));
+    CaseSubmission submission =
+        new CaseSubmission(
+            framework -> parse(json, framework, options), options.hasIdempotencyKey(), !minimal);
+    Outcome<Receipt> outcome = casework.cases().submit(user, reference, submission);
+    return minimal && outcome instanceof Outcome.Done<Receipt> done
+        ? ReturnPreference.minimalResponse(done.result().tag())
+        : RECEIPTS.toResponse(outcome);
+  }
+
+  private static CaseSubmission.Parsed parse(
+      JsonRequest json, Framework framework, CommandOptionsParser parser) {
+    CaseCommand command = CaseCommandParser.read(json, framework);
+    CommandOptions options = parser.parse(json);
     json.validate();
-    return RESPONSES.toResponse(
-        casework
-            .cases()
-            .execute(
-                user,
-                reference,
-                command,
-                CommandOptionsParser.checkIfMatchPresent(command, options)));
+    return new CaseSubmission.Parsed(
+        command, CommandOptionsParser.checkIfMatchPresent(command, options));
   }
 }

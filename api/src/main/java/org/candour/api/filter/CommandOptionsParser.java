@@ -110,6 +110,11 @@ public record CommandOptionsParser(HttpHeaders headers) {
     return tag.group(1);
   }
 
+  /** Returns whether a key was sent, without validating it. */
+  public boolean hasIdempotencyKey() {
+    return header("Idempotency-Key").isPresent();
+  }
+
   private Optional<String> idempotencyKey() {
     Optional<String> key = header("Idempotency-Key");
     if (key.isPresent() && !IdempotencyKey.isValid(key.get())) {

@@ -56,8 +56,11 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
 
   private static final LocalDate HOLDS = LocalDate.of(2026, 12, 25);
 
-  /** The newest description. */
+  /** The first API version to which the newer requirements apply. */
   public static final LocalDate DECEMBER_26 = LocalDate.of(2026, 12, 26);
+
+  /** The newest description. */
+  public static final LocalDate DECEMBER_30 = LocalDate.of(2026, 12, 30);
 
   /** The first API version with partial dates (a year, or a month and year). */
   public static final LocalDate PARTLY_KNOWN = DECEMBER;
@@ -429,7 +432,7 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
   public SortedSet<LocalDate> dates() {
     SortedSet<LocalDate> dates = new TreeSet<>();
     dates.add(FIRST);
-    dates.add(DECEMBER_26);
+    dates.add(DECEMBER_30);
     all.values().forEach(later -> dates.add(later.since()));
     return dates;
   }

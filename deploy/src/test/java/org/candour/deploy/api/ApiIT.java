@@ -285,6 +285,21 @@ class ApiIT {
   }
 
   @Test
+  void an_entry_gets_only_the_new_etag_if_the_client_prefers() {
+    String aCase = MK + "/cases/" + refer();
+    String entry = "{'do': 'record-facts', 'facts': {'place': 'our-area'}}";
+    String[] minimal = {"Prefer", "return=minimal"};
+
+    TestApiClient.ApiResponse response =
+        team.post(aCase + "/entries", entry, minimal).expectStatus(204);
+
+    assertEquals("return=minimal", response.header("Preference-Applied"));
+    assertEquals(team.get(aCase).header("ETag"), response.header("ETag"));
+    team.post(aCase + "/entries", "{}", minimal).expectStatus(400);
+    dudley.post(aCase + "/entries", "{}", minimal).expectStatus(404);
+  }
+
+  @Test
   void a_recurring_duty_is_recorded_and_withdrawn_and_is_on_the_work_list() {
     String at = MK + "/duties/rapid-review-audit/entries";
     String request = "{'do': 'do-duty', 'note': 'Nine decisions were looked at.'}";
@@ -653,7 +668,7 @@ class ApiIT {
             .header(header));
     assertEquals(
         "Candour-Description: “Candour-Description” must be the date of an API version:"
-            + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26.\n",
+            + " 2026-12-18, 2026-12-23, 2026-12-25, 2026-12-26, 2026-12-30.\n",
         team.send(team.request(MK + "/cases").header(header, "2026-12-19").GET())
             .expectStatus(400)
             .reasons());

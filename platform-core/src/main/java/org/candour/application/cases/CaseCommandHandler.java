@@ -58,6 +58,10 @@ public record CaseCommandHandler(CommandContext context) {
             .request()
             .open(reference)
             .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+    return requireDeclarations(opened);
+  }
+
+  static RequestContext.OpenedCase requireDeclarations(RequestContext.OpenedCase opened) {
     if (!opened.undeclared().isEmpty()) {
       throw new RollbackException(new Outcome.Refused<>(opened.blockingReasons()));
     }

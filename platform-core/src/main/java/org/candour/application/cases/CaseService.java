@@ -2,6 +2,8 @@ package org.candour.application.cases;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.cases.CaseSubmission.Receipt;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
@@ -32,7 +34,10 @@ public record CaseService(
         command,
         options,
         Optional.empty(),
-        context -> followedUp(context, new CaseCommandHandler(context).refer(command)),
+        context ->
+            toResult(
+                context.request(),
+                followedUp(context, new CaseCommandHandler(context).refer(command))),
         where -> replay(user, where));
   }
 
@@ -45,33 +50,88 @@ public record CaseService(
         options,
         Optional.of(reference),
         context -> {
-          CaseCommandHandler handler = new CaseCommandHandler(context);
-          RequestContext.OpenedCase opened = handler.find(reference);
+          RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(reference);
           if (context.isStale(command, opened.journal().head())) {
             throw new RollbackException(
                 new Outcome.Changed<>(currentView(context.request(), opened)));
           }
-          CaseCommandHandler.UpdatedCase updated =
-              handler.onCase(opened.row(), opened.journal(), command);
-          entryCheck.check(
-              context.request(),
-              opened,
-              updated.entries().stream().skip(opened.journal().entries().size()).toList());
-          return followedUp(context, updated);
+          return toResult(context.request(), apply(context, opened, command));
         },
         where -> replay(user, where));
   }
 
-  private CommandRunner.Written<CaseView> followedUp(
+  /**
+   * Parses and executes a command in one transaction. Returning the case is logged as an access.
+   */
+  public Outcome<Receipt> submit(TenantUser user, String reference, CaseSubmission submission) {
+    Outcome<Receipt> outcome =
+        runner.prepareAndWrite(
+            user,
+            reference,
+            submission.hasKey(),
+            request -> prepare(request, reference, submission),
+            where ->
+                reread(
+                    user,
+                    where,
+                    view ->
+                        new Outcome.Done<>(
+                            submission.wantsCase()
+                                ? Receipt.of(view)
+                                : new Receipt(view.tag(), Optional.empty()))));
+    // The command was rolled back, so it could not log the access.
+    return outcome instanceof Outcome.Changed
+        ? reread(user, reference, view -> new Outcome.Changed<>(Receipt.of(view)))
+        : outcome;
+  }
+
+  private CommandRunner.Prepared<Receipt> prepare(
+      RequestContext request, String reference, CaseSubmission submission) {
+    RequestContext.OpenedCase opened =
+        request
+            .open(reference)
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+    CaseSubmission.Parsed parsed =
+        submission.parser().apply(new CaseViewBuilder(request).frameworkOf(opened));
+    return new CommandRunner.Prepared<>(
+        parsed.command(),
+        parsed.options(),
+        context -> {
+          CaseCommandHandler.requireDeclarations(opened);
+          if (context.isStale(parsed.command(), opened.journal().head())) {
+            throw new RollbackException(new Outcome.Changed<>(Receipt.of(opened.journal().head())));
+          }
+          CaseCommandHandler.UpdatedCase updated = apply(context, opened, parsed.command());
+          return new CommandRunner.Written<>(
+              submission.wantsCase() ? withCase(request, updated) : Receipt.of(updated.head()),
+              opened.row().reference());
+        });
+  }
+
+  private static Receipt withCase(RequestContext request, CaseCommandHandler.UpdatedCase updated) {
+    request.accessLog().logAccess(request.caller(), ReadKind.CASE, updated.row().id());
+    return Receipt.of(toResult(request, updated).result());
+  }
+
+  private CaseCommandHandler.UpdatedCase apply(
+      CommandContext context, RequestContext.OpenedCase opened, CaseCommand command) {
+    CaseCommandHandler.UpdatedCase updated =
+        new CaseCommandHandler(context).onCase(opened.row(), opened.journal(), command);
+    entryCheck.check(
+        context.request(),
+        opened,
+        updated.entries().stream().skip(opened.journal().entries().size()).toList());
+    return followedUp(context, updated);
+  }
+
+  private CaseCommandHandler.UpdatedCase followedUp(
       CommandContext context, CaseCommandHandler.UpdatedCase updated) {
     if (!followUp.after(context, updated.row(), updated.assessment())) {
-      return toResult(context.request(), updated);
+      return updated;
     }
     PartnershipData.Loaded now = context.data().caseFile(updated.row().id(), context.now());
-    return toResult(
-        context.request(),
-        new CaseCommandHandler.UpdatedCase(
-            updated.row(), now.journal().entries(), now.assessment(), now.journal().head()));
+    return new CaseCommandHandler.UpdatedCase(
+        updated.row(), now.journal().entries(), now.assessment(), now.journal().head());
   }
 
   private static CommandRunner.Written<CaseView> toResult(
@@ -87,9 +147,12 @@ public record CaseService(
   }
 
   private Outcome<CaseView> replay(TenantUser user, String reference) {
-    return view(user, reference)
-        .<Outcome<CaseView>>map(Outcome.Done::new)
-        .orElseGet(() -> new Outcome.NotFound<>("case"));
+    return reread(user, reference, Outcome.Done::new);
+  }
+
+  private <T> Outcome<T> reread(
+      TenantUser user, String reference, Function<CaseView, Outcome<T>> outcome) {
+    return view(user, reference).map(outcome).orElseGet(() -> new Outcome.NotFound<>("case"));
   }
 
   /** Returns the current view of a case and logs the access. */

@@ -21,6 +21,7 @@ import org.candour.engine.access.VisibleCase;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.LazyList;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.participants.AccessManagementRights;
 import org.candour.engine.validation.Authority;
 
@@ -119,6 +120,20 @@ public record CaseViewBuilder(RequestContext request) {
 
   public static String title(Facts facts, String reference) {
     return facts.of(KNOWN_AS) instanceof Value.Text text ? text.text() : "Case " + reference;
+  }
+
+  /**
+   * Returns the framework of the caller's view. The case is filtered only if that could change the
+   * result: the version of a hidden review would reveal that it exists.
+   */
+  Framework frameworkOf(RequestContext.OpenedCase opened) {
+    Assessment whole = opened.assessment();
+    boolean oneVersion =
+        whole.reviews().stream().map(ReviewStatus::version).distinct().count() <= 1;
+    return framework(
+        oneVersion && opened.undeclared().isEmpty()
+            ? whole
+            : Engine.visibleTo(opened.caseFile(), whole, whole, request.person()).assessment());
   }
 
   private Framework framework(Assessment assessment) {

@@ -7,6 +7,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.Command;
@@ -71,11 +73,49 @@ public final class CommandRunner {
       Work<T> work,
       Replay<T> replay) {
     try {
-      return executeOnce(user, command, options, subject, work, replay);
+      Prepared<T> prepared = new Prepared<>(command, options, work);
+      return inTransaction(
+          options.key().isPresent(),
+          tx -> executeOnce(user, prepared, subject, replay, tx, () -> begin(user, tx)));
     } catch (RollbackException rollback) {
       Outcome<T> outcome = rollback.outcome();
       recordRefusal(user, command, rollback.about(), outcome);
       logDeniedWrite(user, caseConcerned(command, subject), outcome);
+      return outcome;
+    }
+  }
+
+  /** A command with its options and its body. */
+  public record Prepared<T>(Command command, CommandOptions options, Work<T> work) {}
+
+  /**
+   * Executes a command that can be parsed only once its subject is loaded, in the same transaction.
+   *
+   * @param hasKey whether the options will have an idempotency key
+   * @param prepare is called again for each attempt, and must write nothing
+   */
+  public <T> Outcome<T> prepareAndWrite(
+      TenantUser user,
+      String reference,
+      boolean hasKey,
+      Function<RequestContext, Prepared<T>> prepare,
+      Replay<T> replay) {
+    Optional<String> subject = Optional.of(reference);
+    AtomicReference<Command> attempted = new AtomicReference<>();
+    try {
+      return inTransaction(
+          hasKey,
+          tx -> {
+            RequestContext request = begin(user, tx);
+            Prepared<T> prepared = prepare.apply(request);
+            attempted.set(prepared.command());
+            return executeOnce(user, prepared, subject, replay, tx, () -> request);
+          });
+    } catch (RollbackException rollback) {
+      Outcome<T> outcome = rollback.outcome();
+      Optional.ofNullable(attempted.get())
+          .ifPresent(command -> recordRefusal(user, command, rollback.about(), outcome));
+      logDeniedWrite(user, subject, outcome);
       return outcome;
     }
   }
@@ -108,28 +148,43 @@ public final class CommandRunner {
     }
   }
 
-  private <T> Outcome<T> executeOnce(
-      TenantUser user,
-      Command command,
-      CommandOptions options,
-      Optional<String> subject,
-      Work<T> work,
-      Replay<T> replay) {
-    Store.Work<Supplier<Outcome<T>>> attempt =
-        tx -> {
-          Optional<StoredReply> before =
-              options.key().flatMap(key -> reply(user, command, key, tx));
-          if (before.isPresent()) {
-            return () -> repeated(before.get(), hash(command, options, subject), replay);
-          }
-          Outcome<T> done = execute(user, command, options, subject, work, tx);
-          return () -> done;
-        };
+  private <T> Outcome<T> inTransaction(boolean hasKey, Store.Work<Supplier<Outcome<T>>> attempt) {
     // with a key, retrying an uncertain commit is safe: the stored reply is found
-    return (options.key().isPresent()
-            ? store.inIdempotentTransaction(attempt)
-            : store.inTransactionWithRetry(attempt))
+    return (hasKey ? store.inIdempotentTransaction(attempt) : store.inTransactionWithRetry(attempt))
         .get();
+  }
+
+  /** Returns the outcome lazily, because a replay runs in a transaction of its own. */
+  private static <T> Supplier<Outcome<T>> executeOnce(
+      TenantUser user,
+      Prepared<T> prepared,
+      Optional<String> subject,
+      Replay<T> replay,
+      Store.Tx tx,
+      Supplier<RequestContext> request) {
+    Command command = prepared.command();
+    CommandOptions options = prepared.options();
+    Optional<StoredReply> before = options.key().flatMap(key -> reply(user, command, key, tx));
+    if (before.isPresent()) {
+      return () -> repeated(before.get(), hash(command, options, subject), replay);
+    }
+    Outcome<T> done = execute(user, command, options, subject, prepared.work(), request.get());
+    return () -> done;
+  }
+
+  private RequestContext begin(TenantUser user, Store.Tx tx) {
+    Instant now = Clocks.now(clock, user.partnership(), tx);
+    return data(user.partnership(), tx, now)
+        .flatMap(
+            data ->
+                Caller.of(user, data, now).map(caller -> new RequestContext(caller, data, tx, now)))
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("partnership")));
+  }
+
+  private Optional<PartnershipData> data(PartnershipId partnership, Store.Tx tx, Instant now) {
+    return cache
+        .referenceData(partnership, tx, now)
+        .map(known -> new PartnershipData(partnership, tx, cache, known));
   }
 
   private static <T> Outcome<T> repeated(StoredReply before, ByteString hash, Replay<T> replay) {
@@ -143,28 +198,30 @@ public final class CommandRunner {
     return tx.requests().reply(user.partnership(), user.person(), command.operation(), key);
   }
 
-  private <T> Outcome<T> execute(
+  private static <T> Outcome<T> execute(
       TenantUser user,
       Command command,
       CommandOptions options,
       Optional<String> subject,
       Work<T> work,
-      Store.Tx tx) {
-    Instant now = Clocks.now(clock, user.partnership(), tx);
-    PartnershipData data = new PartnershipData(user.partnership(), tx, cache, now);
-    Caller caller =
-        Caller.of(user, data, now)
-            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<T>("partnership")));
+      RequestContext request) {
+    PartnershipData data = request.data();
     if (data.closed() && !ClosedPartnershipPolicy.allows(command, user.partnership(), data)) {
       throw new RollbackException(new Outcome.Refused<T>(List.of(Caller.CLOSED)));
     }
-    Written<T> written = execute(new RequestContext(caller, data, tx, now), options, subject, work);
+    Written<T> written = execute(request, options, subject, work);
     options
         .key()
         .ifPresent(
             key ->
                 storeReply(
-                    user, command, key, tx, hash(command, options, subject), written.where(), now));
+                    user,
+                    command,
+                    key,
+                    request.tx(),
+                    hash(command, options, subject),
+                    written.where(),
+                    request.now()));
     return new Outcome.Done<>(written.result());
   }
 
@@ -269,10 +326,12 @@ public final class CommandRunner {
               store.inTransactionWithRetry(
                   tx -> {
                     Instant now = Clocks.now(clock, user.partnership(), tx);
-                    PartnershipData data = new PartnershipData(user.partnership(), tx, cache, now);
-                    Optional<CaseRow> row = data.caseOf(reference);
-                    row.ifPresent(caseRow -> logDenied(user, caseRow.id(), data, tx, now));
-                    return row;
+                    data(user.partnership(), tx, now)
+                        .ifPresent(
+                            data ->
+                                data.caseOf(reference)
+                                    .ifPresent(row -> logDenied(user, row.id(), data, tx, now)));
+                    return reference;
                   }));
     }
   }
