@@ -31,8 +31,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.Limit;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.Lateness;
 import org.candour.engine.reports.ReportTask;
 
@@ -56,10 +54,11 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     Instant now = request().now();
     ProgressRepository progress = request().tx().repository(ProgressRepository.class);
     int most = to.everyCase() ? ROWS : CHECKED_ROWS;
+    List<ReviewItem> found = progress.mostUrgent(partnership, to, LIVE, most);
     List<ReviewItem> urgent = new ArrayList<>();
     long total = 0;
     for (Phase phase : LIVE) {
-      List<ReviewItem> items = progress.mostUrgent(partnership, to, phase, most);
+      List<ReviewItem> items = found.stream().filter(item -> item.row().phase() == phase).toList();
       urgent.addAll(items);
       total +=
           items.size() < most
@@ -70,14 +69,15 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     if (!to.everyCase() || total == 0) {
       return new LiveReviews(rows, total, 0, 0, List.of(), false);
     }
-    List<ReviewItem> ending = progress.clocksEnding(partnership, to, now, calendarEnd, MAX_LIMITS);
+    ProgressRepository.ReviewClocks clocks =
+        progress.clocks(partnership, to, now, calendarEnd, LiveReviews.ALERT_CAP + 1L, MAX_LIMITS);
     return new LiveReviews(
         rows,
         total,
-        progress.countClocksPassed(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
+        clocks.passed(),
         progress.countOverdueReturns(partnership, to, now, LiveReviews.ALERT_CAP + 1L),
-        ending.stream().flatMap(this::limit).toList(),
-        ending.size() == MAX_LIMITS);
+        clocks.ending().stream().flatMap(this::limit).toList(),
+        clocks.ending().size() == MAX_LIMITS);
   }
 
   private Stream<LiveReviews.TimeLimit> limit(ReviewItem item) {
@@ -100,7 +100,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .ofCases(
                 request().partnership(),
                 visible.stream().map(review -> review.inCase().id()).toList());
-    Map<String, CaseFile> reporting = casesWithReportToSend(visible);
+    Map<String, StoredCase> reporting = casesWithReportToSend(visible);
     return visible.stream()
         .filter(review -> review.row().phase() != Phase.COMPLETED)
         .map(review -> row(review, meetings, reporting))
@@ -108,18 +108,18 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
   }
 
   /** A report's status is not projected, so these cases are read, in one batch. */
-  private Map<String, CaseFile> casesWithReportToSend(List<VisibleProgress.Review> visible) {
+  private Map<String, StoredCase> casesWithReportToSend(List<VisibleProgress.Review> visible) {
     List<CaseRow> cases =
         visible.stream()
             .filter(review -> sendingTask(review).isPresent())
             .map(VisibleProgress.Review::inCase)
             .distinct()
             .toList();
-    Map<String, CaseFile> files = new HashMap<>();
+    Map<String, StoredCase> files = new HashMap<>();
     if (!cases.isEmpty()) {
       List<StoredCase> stored = request().data().listedCases(cases);
       for (int i = 0; i < cases.size(); i++) {
-        files.put(cases.get(i).id(), stored.get(i).caseFile());
+        files.put(cases.get(i).id(), stored.get(i));
       }
     }
     return files;
@@ -135,17 +135,17 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
                     .min(Comparator.comparingInt(OpenTaskRow::priority)));
   }
 
-  private Optional<String> reportTask(String review, CaseFile caseFile) {
-    Instant now = request().now();
-    return Engine.assess(caseFile, now, now)
+  private Optional<String> reportTask(String review, StoredCase listed) {
+    return listed
+        .assessment(request().now())
         .review(review)
-        .flatMap(status -> ReportTask.outstanding(status, caseFile.journal()));
+        .flatMap(status -> ReportTask.outstanding(status, listed.caseFile().journal()));
   }
 
   private LiveReviews.Review row(
       VisibleProgress.Review review,
       List<CaseMeetingRow> meetings,
-      Map<String, CaseFile> reporting) {
+      Map<String, StoredCase> reporting) {
     ReviewProgressRow row = review.row();
     return new LiveReviews.Review(
         review.inCase().reference(),
@@ -159,7 +159,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             review,
             meetings,
             Optional.ofNullable(reporting.get(review.inCase().id()))
-                .flatMap(caseFile -> reportTask(review.row().review(), caseFile))));
+                .flatMap(listed -> reportTask(review.row().review(), listed))));
   }
 
   private Optional<MeetingRow> meeting(VisibleProgress.Review review, List<CaseMeetingRow> all) {
