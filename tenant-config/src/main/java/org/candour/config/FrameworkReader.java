@@ -1,5 +1,6 @@
 package org.candour.config;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.candour.config.error.ErrorCollector;
@@ -8,6 +9,8 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.example.ExampleSuite;
 import org.candour.config.lint.SemanticChecks;
 import org.candour.config.parser.FrameworkParseContext;
+import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.config.yaml.TextCache;
 import org.candour.config.yaml.YamlSection;
 import org.candour.config.yaml.YamlTree;
 import org.candour.domain.framework.Framework;
@@ -15,9 +18,40 @@ import org.candour.domain.framework.Framework;
 /**
  * Parses and validates a framework written in YAML 1.2. It returns the framework, or all validation
  * errors with their lines and columns. For any input it uses bounded time and memory and never
- * throws.
+ * throws. Results for recent texts come from the {@link TextCache}.
  */
 public final class FrameworkReader {
+  /** A framework takes about a quarter of the heap that its document's tree does. */
+  private static final int TREE_TO_FRAMEWORK_SIZE = 4;
+
+  /** A document after the structural checks. */
+  private record Structure(
+      Framework framework, FrameworkHeader header, ErrorCollector errors, long frameworkBytes)
+      implements TextCache.Value {
+    @Override
+    public long estimatedBytes() {
+      return frameworkBytes + errors.estimatedBytes();
+    }
+  }
+
+  /** A document after every check that does not depend on the upload context. */
+  private record Validated(
+      Optional<Structure> structure, ExampleSuite examples, ErrorCollector errors)
+      implements TextCache.Value {
+    @Override
+    public long estimatedBytes() {
+      return structure.map(Structure::estimatedBytes).orElse(0L) + errors.estimatedBytes();
+    }
+
+    FrameworkReadResult resultFor(UploadContext upload) {
+      ErrorCollector all = new ErrorCollector();
+      structure.ifPresent(parsed -> parsed.header().check(upload, all));
+      all.addAll(errors);
+      return structure.isPresent() && all.hasNoErrors()
+          ? success(structure.get().framework(), examples, all)
+          : failure(all);
+    }
+  }
 
   public FrameworkReadResult read(byte[] yaml) {
     return read(yaml, UploadContext.unknown());
@@ -25,18 +59,12 @@ public final class FrameworkReader {
 
   /** Reads a document, checking it against the given partnership and date. */
   public FrameworkReadResult read(byte[] yaml, UploadContext upload) {
-    return read(yaml, upload, new ErrorCollector());
+    return TextCache.SHARED.get(Validated.class, yaml, () -> validate(yaml)).resultFor(upload);
   }
 
-  FrameworkReadResult read(byte[] yaml, UploadContext upload, ErrorCollector errors) {
-    return NormalisedDocument.of(yaml, errors)
-        .map(clean -> readWithExamples(clean.tree(), upload, errors))
-        .orElseGet(() -> failure(errors));
-  }
-
-  /** Reads a document that is already parsed to a tree. */
-  public FrameworkReadResult read(YamlTree tree) {
-    return readWithExamples(tree, UploadContext.unknown(), new ErrorCollector());
+  /** Reads a tree without the cache, so that the collector's listener sees every section. */
+  FrameworkReadResult read(YamlTree tree, ErrorCollector errors) {
+    return validate(tree, parseStructure(tree, errors), errors).resultFor(UploadContext.unknown());
   }
 
   /** A framework checked for structure only, without semantic validation. */
@@ -44,12 +72,20 @@ public final class FrameworkReader {
 
   /** Reads a tree without semantic validation, as is needed for deliberately mutated frameworks. */
   public UnvalidatedFramework readUnvalidated(YamlTree tree) {
-    ErrorCollector errors = new ErrorCollector();
-    FrameworkRootParser part =
-        new FrameworkRootParser(
-            new FrameworkParseContext(tree.root(), errors), UploadContext.unknown());
-    return new UnvalidatedFramework(
-        YamlSection.read(tree.root(), errors, part::framework), errors.all());
+    return unvalidated(parseStructure(tree, new ErrorCollector()));
+  }
+
+  /**
+   * Reads a text exactly as written, without semantic validation. If it is not YAML, adds the
+   * reasons to {@code syntaxErrors} and returns empty.
+   */
+  public Optional<UnvalidatedFramework> readUnvalidated(String yaml, ErrorCollector syntaxErrors) {
+    return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), syntaxErrors)
+        .map(tree -> unvalidated(cachedStructure(yaml, tree)));
+  }
+
+  private static UnvalidatedFramework unvalidated(Structure structure) {
+    return new UnvalidatedFramework(structure.framework(), structure.errors().all());
   }
 
   /** Reads a separate document of examples for a framework. */
@@ -81,14 +117,27 @@ public final class FrameworkReader {
     return ExampleSuite.read(framework, tree.root(), errors);
   }
 
-  private static FrameworkReadResult readWithExamples(
-      YamlTree tree, UploadContext upload, ErrorCollector errors) {
-    Framework framework = read(tree, upload, errors);
+  private static Validated validate(byte[] yaml) {
+    ErrorCollector errors = new ErrorCollector();
+    Optional<NormalisedDocument> document = NormalisedDocument.of(yaml, errors);
+    if (document.isEmpty()) {
+      return new Validated(Optional.empty(), ExampleSuite.none(), errors);
+    }
+    Structure structure = cachedStructure(document.get().text(), document.get().tree());
+    errors.addAll(structure.errors());
+    return validate(document.get().tree(), structure, errors);
+  }
+
+  private static Validated validate(YamlTree tree, Structure structure, ErrorCollector errors) {
+    Framework framework = structure.framework();
+    if (errors.hasNoErrors()) {
+      SemanticChecks.all(framework).forEach(found -> add(found, tree, errors));
+    }
     ExampleSuite examples =
         errors.hasNoErrors()
             ? ExampleSuite.read(framework, tree.root(), errors)
             : ExampleSuite.none();
-    return errors.hasNoErrors() ? success(framework, examples, errors) : failure(errors);
+    return new Validated(Optional.of(structure), examples, errors);
   }
 
   private static FrameworkReadResult success(
@@ -102,14 +151,17 @@ public final class FrameworkReader {
         Optional.empty(), ExampleSuite.none(), errors.all(), errors.warnings());
   }
 
-  private static Framework read(YamlTree tree, UploadContext upload, ErrorCollector errors) {
-    FrameworkRootParser part =
-        new FrameworkRootParser(new FrameworkParseContext(tree.root(), errors), upload);
-    Framework framework = YamlSection.read(tree.root(), errors, part::framework);
-    if (errors.hasNoErrors()) {
-      SemanticChecks.all(framework).forEach(found -> add(found, tree, errors));
-    }
-    return framework;
+  private static Structure cachedStructure(String yaml, YamlTree tree) {
+    return TextCache.SHARED.get(
+        Structure.class, yaml, () -> parseStructure(tree, new ErrorCollector()));
+  }
+
+  private static Structure parseStructure(YamlTree tree, ErrorCollector errors) {
+    FrameworkRootParser parser =
+        new FrameworkRootParser(new FrameworkParseContext(tree.root(), errors));
+    Framework framework = YamlSection.read(tree.root(), errors, parser::framework);
+    return new Structure(
+        framework, parser.header(), errors, tree.estimatedBytes() / TREE_TO_FRAMEWORK_SIZE);
   }
 
   private static void add(SemanticChecks.Violation found, YamlTree tree, ErrorCollector errors) {

@@ -33,18 +33,17 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReminderSchedule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.CountingConvention;
-import org.candour.domain.time.LondonTime;
 
 /** Parses a whole framework, delegating to the parser of each section. */
 final class FrameworkRootParser {
   private static final String NOT_KNOWN = "not-known";
 
   private final FrameworkParseContext context;
-  private final UploadContext upload;
+  private Optional<YamlNode.Text> partnershipId = Optional.empty();
+  private Optional<FrameworkHeader.ReviewDate> reviewDate = Optional.empty();
 
-  FrameworkRootParser(FrameworkParseContext context, UploadContext upload) {
+  FrameworkRootParser(FrameworkParseContext context) {
     this.context = context;
-    this.upload = upload;
   }
 
   Framework framework(YamlSection root) {
@@ -53,7 +52,7 @@ final class FrameworkRootParser {
     Map<String, Field> appointmentAsks = context.readAppointmentAsks(root);
     texts(root, "documents");
     texts(root, "outside");
-    checkReviewDate(root);
+    reviewDate = reviewDate(root);
     root.has("examples");
     root.texts(NationalRuleParser.DOCUMENTS)
         .forEach(id -> context.names().check(SymbolKind.DOCUMENT, id));
@@ -111,30 +110,19 @@ final class FrameworkRootParser {
               "a short id made of lower-case letters, digits and hyphens");
       return new PartnershipId(NOT_KNOWN);
     }
-    id.ifPresent(this::checkPartnershipMatches);
+    partnershipId = id;
     return new PartnershipId(id.map(YamlNode.Text::text).orElse(NOT_KNOWN));
   }
 
-  private void checkPartnershipMatches(YamlNode.Text id) {
-    upload
-        .partnership()
-        .filter(partnership -> !partnership.value().equals(id.text()))
-        .ifPresent(
-            partnership ->
-                context
-                    .frameworkErrors()
-                    .add(id.place(), Kind.OTHER_PARTNERSHIP, id.text(), partnership.value()));
+  /** Returns the header of the document that {@link #framework} has parsed. */
+  FrameworkHeader header() {
+    return new FrameworkHeader(partnershipId, reviewDate);
   }
 
-  /** Warns if the date for the framework's next review has passed. */
-  private void checkReviewDate(YamlSection root) {
-    Optional<YamlNode.Text> by = root.optionalText("to be reviewed by");
-    Optional<LocalDate> day = by.map(this::day).filter(d -> !d.equals(LocalDate.EPOCH));
-    if (day.isPresent() && upload.today().map(day.get()::isBefore).orElse(false)) {
-      context
-          .frameworkErrors()
-          .add(by.get().place(), Kind.REVIEW_DAY_PASSED, LondonTime.format(day.get()));
-    }
+  private Optional<FrameworkHeader.ReviewDate> reviewDate(YamlSection root) {
+    return root.optionalText("to be reviewed by")
+        .map(text -> new FrameworkHeader.ReviewDate(text.place(), day(text)))
+        .filter(date -> !date.day().equals(LocalDate.EPOCH));
   }
 
   private int version(YamlSection root) {

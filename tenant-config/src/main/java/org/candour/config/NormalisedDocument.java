@@ -8,6 +8,7 @@ import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.error.SourceLocation;
 import org.candour.config.error.SyntaxErrorKind;
 import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.config.yaml.TextCache;
 import org.candour.config.yaml.YamlTree;
 
 /**
@@ -23,6 +24,15 @@ public record NormalisedDocument(String text, YamlTree tree) {
 
   private static final long MAX_REPARSED_CHARACTERS = 10_000_000;
 
+  /** The tree is left out because the parser caches it. */
+  private record Normalised(Optional<String> text, ErrorCollector errors)
+      implements TextCache.Value {
+    @Override
+    public long estimatedBytes() {
+      return 2L * text.orElse("").length() + errors.estimatedBytes();
+    }
+  }
+
   /**
    * Normalises a document, or returns empty and records the validation errors. Warnings report any
    * assumptions made.
@@ -37,10 +47,23 @@ public record NormalisedDocument(String text, YamlTree tree) {
           Integer.toString(BoundedYamlParser.MAX_BYTES));
       return Optional.empty();
     }
-    return SavedTextCleaner.of(saved, errors).flatMap(text -> read(text, errors));
+    Normalised normalised = TextCache.SHARED.get(Normalised.class, saved, () -> normalise(saved));
+    errors.addAll(normalised.errors());
+    return normalised
+        .text()
+        .flatMap(
+            text ->
+                BoundedYamlParser.parse(text, new ErrorCollector())
+                    .map(tree -> new NormalisedDocument(text, tree)));
   }
 
-  private static Optional<NormalisedDocument> read(String saved, ErrorCollector errors) {
+  private static Normalised normalise(byte[] saved) {
+    ErrorCollector errors = new ErrorCollector();
+    return new Normalised(
+        SavedTextCleaner.of(saved, errors).flatMap(text -> repair(text, errors)), errors);
+  }
+
+  private static Optional<String> repair(String saved, ErrorCollector errors) {
     String text = saved;
     for (int times = 1; ; times++) {
       ErrorCollector found = new ErrorCollector();
@@ -56,7 +79,7 @@ public record NormalisedDocument(String text, YamlTree tree) {
                   .orElseGet(() -> fixSyntax(now, found, errors));
       if (better.isEmpty()) {
         errors.addAll(found);
-        return tree.map(t -> new NormalisedDocument(now, t));
+        return tree.map(t -> now);
       }
       text = better.get();
     }

@@ -1,6 +1,7 @@
 package org.candour.config;
 
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.domain.tenancy.PartnershipId;
@@ -19,10 +20,16 @@ final class ColdReadBenchmark {
     System.out.println(micros(arguments.length > 1 ? changed(text) : text));
   }
 
-  /** Times reading and validating the text, and fails if it is invalid. */
+  /**
+   * Times reading and validating the text, and fails if it is invalid. A unique comment keeps the
+   * cache from answering.
+   */
   static long micros(byte[] text) {
+    byte[] unseen =
+        (new String(text, StandardCharsets.UTF_8) + "# " + UUID.randomUUID() + "\n")
+            .getBytes(StandardCharsets.UTF_8);
     long begin = System.nanoTime();
-    FrameworkReadResult reading = new FrameworkReader().read(text);
+    FrameworkReadResult reading = new FrameworkReader().read(unseen);
     long taken = System.nanoTime() - begin;
     if (reading.framework().isEmpty()) {
       throw new IllegalStateException(reading.frameworkErrors().toString());

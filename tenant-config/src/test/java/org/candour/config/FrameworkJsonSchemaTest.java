@@ -215,8 +215,7 @@ class FrameworkJsonSchemaTest {
             yaml ->
                 new FrameworkReader()
                     .read(
-                        yaml,
-                        UploadContext.unknown(),
+                        NormalisedDocument.of(yaml, new ErrorCollector()).orElseThrow().tree(),
                         new ErrorCollector(
                             (location, keys) ->
                                 asked

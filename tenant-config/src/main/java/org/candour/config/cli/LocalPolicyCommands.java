@@ -83,7 +83,7 @@ record LocalPolicyCommands(PrintStream to) {
   /** Reads a policy's text; empty if it cannot be rendered as sentences. */
   private static Optional<String> said(Path file) {
     return SavedTextCleaner.decode(CliArguments.bytes(file), new ErrorCollector())
-        .filter(text -> ParsedDraft.policy(text, UploadContext.unknown()).isPresent());
+        .filter(text -> ParsedDraft.policy(text).isPresent());
   }
 
   private void print(List<ChangedSentence> changes) {

@@ -1,17 +1,14 @@
 package org.candour.config.edit;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.config.error.ErrorCollector;
 import org.candour.config.yaml.BoundedYamlParser;
-import org.candour.config.yaml.YamlNode;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.candour.config.yaml.TextCache;
+import org.candour.config.yaml.YamlTree;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
@@ -29,13 +26,12 @@ public final class YamlLayout {
   private final Map<String, YamlSpan> above = new LinkedHashMap<>();
   private final YamlSpan root;
 
-  private YamlLayout(String yaml) {
+  private record Indexed(Optional<YamlLayout> layout, long estimatedBytes)
+      implements TextCache.Value {}
+
+  private YamlLayout(String yaml, Iterator<Event> events) {
     this.yaml = yaml;
     this.offsets = offsets(yaml);
-    Iterator<Event> events =
-        new Parse(LoadSettings.builder().setCodePointLimit(BoundedYamlParser.MAX_BYTES).build())
-            .parseString(yaml)
-            .iterator();
     this.root = part(next(events), "", Optional.empty(), false, events);
     index(root);
   }
@@ -44,34 +40,21 @@ public final class YamlLayout {
    * Indexes a document; empty if it is invalid YAML or outside the subset that frameworks allow.
    */
   public static Optional<YamlLayout> of(String yaml) {
-    ErrorCollector errors = new ErrorCollector();
-    boolean valid =
-        BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), errors).isPresent()
-            && errors.hasNoErrors();
-    return valid ? Optional.of(new YamlLayout(yaml)) : Optional.empty();
+    return TextCache.SHARED.get(Indexed.class, yaml, () -> parse(yaml)).layout();
   }
 
-  /**
-   * Returns a document's value as parsed by {@link BoundedYamlParser}; empty if the document is
-   * invalid.
-   */
+  private static Indexed parse(String yaml) {
+    List<Event> events = new ArrayList<>();
+    Optional<YamlTree> tree = BoundedYamlParser.parseWithEvents(yaml, events::add);
+    // The spans take about as much room as the tree's nodes.
+    long bytes =
+        tree.map(YamlTree::estimatedBytes).orElse(0L) + (long) Integer.BYTES * yaml.length();
+    return new Indexed(tree.map(valid -> new YamlLayout(yaml, events.iterator())), bytes);
+  }
+
+  /** Returns a document's value; empty if the document is invalid. */
   static Optional<Object> valueOf(String yaml) {
-    ErrorCollector errors = new ErrorCollector();
-    return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), errors)
-        .filter(tree -> errors.hasNoErrors())
-        .map(tree -> value(tree.root()));
-  }
-
-  private static Object value(YamlNode node) {
-    if (node instanceof YamlNode.Text text) {
-      return text.text();
-    }
-    if (node instanceof YamlNode.Items items) {
-      return items.items().stream().map(YamlLayout::value).toList();
-    }
-    Map<String, Object> all = new LinkedHashMap<>();
-    ((YamlNode.Keys) node).entries().forEach((key, entry) -> all.put(key, value(entry.value())));
-    return all;
+    return of(yaml).map(layout -> layout.root.value());
   }
 
   public boolean has(String path) {

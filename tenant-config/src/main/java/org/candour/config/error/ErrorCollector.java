@@ -18,6 +18,8 @@ public final class ErrorCollector {
   /** The maximum number of errors listed, and separately of warnings. */
   public static final int MOST = 200;
 
+  private static final int OVERHEAD_BYTES = 400;
+
   private final Set<FrameworkError> found = new LinkedHashSet<>();
   private final Set<FrameworkError> warnings = new LinkedHashSet<>();
   private final KeyListener keyListener;
@@ -74,6 +76,18 @@ public final class ErrorCollector {
    */
   public String nearest(String word, Collection<String> known) {
     return isFull() ? "" : SpellingSuggester.to(word, known).orElse("");
+  }
+
+  /** Estimates the heap that the collector retains. */
+  public long estimatedBytes() {
+    long bytes = OVERHEAD_BYTES;
+    for (Set<FrameworkError> errors : List.of(found, warnings)) {
+      for (FrameworkError error : errors) {
+        long arguments = error.arguments().stream().mapToLong(String::length).sum();
+        bytes += OVERHEAD_BYTES + 2 * (error.place().path().length() + arguments);
+      }
+    }
+    return bytes;
   }
 
   /** Returns whether the maximum number of errors has been reached. */

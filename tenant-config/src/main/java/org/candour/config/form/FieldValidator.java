@@ -1,6 +1,5 @@
 package org.candour.config.form;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +15,6 @@ import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.parser.InformalInputNormaliser;
-import org.candour.config.yaml.BoundedYamlParser;
 
 /**
  * A submitted value that would make the policy invalid. Values are validated by applying them and
@@ -80,8 +78,9 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
 
   private static List<FrameworkError> frameworkErrors(String yaml) {
     ErrorCollector unread = new ErrorCollector();
-    return BoundedYamlParser.parse(yaml.getBytes(StandardCharsets.UTF_8), unread)
-        .map(tree -> new FrameworkReader().readUnvalidated(tree).frameworkErrors())
+    return new FrameworkReader()
+        .readUnvalidated(yaml, unread)
+        .map(FrameworkReader.UnvalidatedFramework::frameworkErrors)
         .orElseGet(unread::all);
   }
 
@@ -109,6 +108,9 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
    */
   static List<PolicyFieldError> errors(PolicySectionForm form, PolicyFormSubmission submission) {
     List<FieldValidator> all = all(form, submission);
+    if (all.isEmpty()) {
+      return List.of();
+    }
     List<FieldValidator> own =
         all.stream()
             .filter(fieldValidator -> fieldValidator.error().kind() != Kind.NOT_TOGETHER)

@@ -11,7 +11,7 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleSuite;
 import org.candour.config.prose.InvalidSectionMask;
 import org.candour.config.prose.PlainPolicy;
-import org.candour.config.yaml.BoundedYamlParser;
+import org.candour.config.yaml.TextCache;
 import org.candour.domain.framework.Framework;
 
 /**
@@ -29,6 +29,12 @@ public record ParsedDraft(
     Optional<PlainPolicy> policy,
     List<FrameworkError> frameworkErrors,
     List<FrameworkError> warnings) {
+  /** The approximate size of a policy's sentences for each character of its text. */
+  private static final int SENTENCE_BYTES = 8;
+
+  private record Sentences(Optional<PlainPolicy> policy, long estimatedBytes)
+      implements TextCache.Value {}
+
   public ParsedDraft {
     frameworkErrors = List.copyOf(frameworkErrors);
     warnings = List.copyOf(warnings);
@@ -41,7 +47,7 @@ public record ParsedDraft(
         new LazyDraftText(yaml),
         read.framework(),
         read.examples(),
-        toPlainPolicy(read, bytes),
+        policy(yaml),
         read.frameworkErrors(),
         read.warnings());
   }
@@ -58,22 +64,24 @@ public record ParsedDraft(
             text()
                 .flatMap(
                     policy ->
-                        BoundedYamlParser.parse(
-                            policy.yaml().getBytes(StandardCharsets.UTF_8), new ErrorCollector()))
-                .map(tree -> new FrameworkReader().readUnvalidated(tree).framework()));
+                        new FrameworkReader().readUnvalidated(policy.yaml(), new ErrorCollector()))
+                .map(FrameworkReader.UnvalidatedFramework::framework));
   }
 
   /** Renders a text as sentences, for callers that need nothing else. */
-  public static Optional<PlainPolicy> policy(String yaml, UploadContext upload) {
-    byte[] bytes = yaml.getBytes(StandardCharsets.UTF_8);
-    return toPlainPolicy(new FrameworkReader().read(bytes, upload), bytes);
+  public static Optional<PlainPolicy> policy(String yaml) {
+    long bytes = (long) SENTENCE_BYTES * yaml.length();
+    return TextCache.SHARED
+        .get(Sentences.class, yaml, () -> new Sentences(render(yaml), bytes))
+        .policy();
   }
 
-  private static Optional<PlainPolicy> toPlainPolicy(FrameworkReadResult read, byte[] yaml) {
+  private static Optional<PlainPolicy> render(String yaml) {
+    FrameworkReadResult read = new FrameworkReader().read(yaml.getBytes(StandardCharsets.UTF_8));
     return read.framework().isPresent()
         ? read.framework().flatMap(ParsedDraft::toPlainPolicy)
-        : BoundedYamlParser.parse(yaml, new ErrorCollector())
-            .map(tree -> new FrameworkReader().readUnvalidated(tree))
+        : new FrameworkReader()
+            .readUnvalidated(yaml, new ErrorCollector())
             .flatMap(
                 bare ->
                     toPlainPolicy(bare.framework())

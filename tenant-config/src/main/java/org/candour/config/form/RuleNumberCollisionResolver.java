@@ -21,8 +21,9 @@ import org.candour.config.edit.YamlEdits;
  * @param given the new numbers, by old number
  */
 public record RuleNumberCollisionResolver(Map<String, String> given) {
+  /** Starts with the literal, so that the search skips ahead instead of trying every position. */
   private static final Pattern RULE =
-      Pattern.compile("(?<![\\w-])rule[\"']?\\s*:\\s*[\"']?([^\\s,\"'{}\\[\\]]+)");
+      Pattern.compile("rule(?<![\\w-]rule)[\"']?\\s*:\\s*[\"']?([^\\s,\"'{}\\[\\]]+)");
 
   private static final Set<String> RULE_REFERENCE_KEYS = Set.of("rule", "also carries");
 

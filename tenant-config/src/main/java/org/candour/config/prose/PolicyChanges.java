@@ -73,10 +73,11 @@ public record PolicyChanges(List<Changed> all) {
       List<ChapterRef> places, String topic, String rule, String at, List<String> lines) {
     /** Compares topic and chapter. A rule is matched by id, whatever its chapter. */
     boolean hasSameSubject(DiffItem other) {
-      return topic.equals(other.topic)
-          && (topic.equals(THE_RULE)
-              ? rule.equals(other.rule)
-              : places.get(0).chapter.equals(other.places.get(0).chapter));
+      return topic.equals(other.topic) && subject().equals(other.subject());
+    }
+
+    private String subject() {
+      return topic.equals(THE_RULE) ? rule : places.get(0).chapter;
     }
 
     /** Returns whether the two are versions of the same sentence under the same rule. */
@@ -100,8 +101,9 @@ public record PolicyChanges(List<Changed> all) {
       return rule.equals(other.rule) && places.equals(other.places);
     }
 
-    boolean same(DiffItem other) {
-      return hasSameSubject(other) && lines.equals(other.lines);
+    /** Returns a key that is equal for items with the same subject and lines. */
+    List<Object> content() {
+      return List.of(topic, subject(), lines);
     }
 
     DiffItem alsoIn(ChapterRef place) {
@@ -171,11 +173,13 @@ public record PolicyChanges(List<Changed> all) {
   }
 
   private static List<DiffItem> without(List<DiffItem> diffItems, List<DiffItem> others) {
-    List<DiffItem> left = new ArrayList<>(others);
+    Map<List<Object>, Integer> unmatched = new HashMap<>();
+    others.forEach(other -> unmatched.merge(other.content(), 1, Integer::sum));
     List<DiffItem> all = new ArrayList<>();
     for (DiffItem diffItem : diffItems) {
-      Optional<DiffItem> same = left.stream().filter(diffItem::same).findFirst();
-      same.ifPresentOrElse(left::remove, () -> all.add(diffItem));
+      if (unmatched.merge(diffItem.content(), -1, Integer::sum) < 0) {
+        all.add(diffItem);
+      }
     }
     return all;
   }

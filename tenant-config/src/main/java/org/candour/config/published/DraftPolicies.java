@@ -76,8 +76,8 @@ public final class DraftPolicies {
     if (was.equals(is)) {
       return List.of();
     }
-    Optional<PlainPolicy> before = ParsedDraft.policy(was, UploadContext.unknown());
-    Optional<PlainPolicy> now = ParsedDraft.policy(is, UploadContext.unknown());
+    Optional<PlainPolicy> before = ParsedDraft.policy(was);
+    Optional<PlainPolicy> now = ParsedDraft.policy(is);
     return before.isPresent() && now.isPresent()
         ? PolicyChanges.between(before.get(), now.get()).all()
         : List.of();

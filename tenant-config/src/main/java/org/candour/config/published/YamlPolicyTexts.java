@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.candour.application.request.BundledUpdate;
 import org.candour.application.request.PolicyTemplate;
@@ -38,6 +37,7 @@ import org.candour.config.form.RuleNumberCollisionResolver;
 import org.candour.config.repair.ExampleChanges;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;
+import org.candour.config.yaml.TextCache;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -253,19 +253,30 @@ public class YamlPolicyTexts implements PolicyTextService {
 
   @Override
   public String examples(ByteString text) {
-    return BundledFrameworks.partnerships().stream()
-        .flatMap(
-            partnership ->
-                IntStream.rangeClosed(1, BundledFrameworks.newestVersion(partnership))
-                    .filter(
-                        version ->
-                            inForceFrom(
-                                    ByteString.of(BundledFrameworks.text(partnership, version)),
-                                    ANY)
-                                .equals(inForceFrom(text, ANY)))
-                    .mapToObj(version -> BundledFrameworks.examplesText(partnership, version)))
-        .findFirst()
-        .orElse("");
+    return TextCache.SHARED
+        .get(BundledExamples.class, text.array(), () -> findExamples(text))
+        .text();
+  }
+
+  /** The examples that were bundled with a text; empty if the text is not a bundled one. */
+  private record BundledExamples(String text) implements TextCache.Value {
+    @Override
+    public long estimatedBytes() {
+      return 2L * text.length();
+    }
+  }
+
+  private static BundledExamples findExamples(ByteString text) {
+    ByteString undated = inForceFrom(text, ANY);
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      for (int version = BundledFrameworks.newestVersion(partnership); version >= 1; version--) {
+        ByteString bundled = ByteString.of(BundledFrameworks.text(partnership, version));
+        if (inForceFrom(bundled, ANY).equals(undated)) {
+          return new BundledExamples(BundledFrameworks.examplesText(partnership, version));
+        }
+      }
+    }
+    return new BundledExamples("");
   }
 
   @Override

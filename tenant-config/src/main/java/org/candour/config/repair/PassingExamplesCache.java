@@ -1,9 +1,7 @@
 package org.candour.config.repair;
 
-import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Set;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import org.candour.application.store.policy.PolicyText;
 import org.candour.config.edit.ReleaseMetadata;
 import org.candour.domain.framework.Framework;
@@ -14,19 +12,10 @@ import org.candour.proof.ByteString;
  * are checked at editing, submission and approval.
  */
 final class PassingExamplesCache {
-  private static final int MAX_ENTRIES = 100;
+  private static final int MAX_ENTRIES = 10_000;
 
-  private static final Set<ByteString> KNOWN =
-      Collections.synchronizedSet(
-          Collections.newSetFromMap(
-              new LinkedHashMap<>() {
-                private static final long serialVersionUID = 1L;
-
-                @Override
-                protected boolean removeEldestEntry(Map.Entry<ByteString, Boolean> eldest) {
-                  return size() > MAX_ENTRIES;
-                }
-              }));
+  private static final Cache<ByteString, Boolean> KNOWN =
+      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).executor(Runnable::run).build();
 
   private PassingExamplesCache() {}
 
@@ -45,10 +34,10 @@ final class PassingExamplesCache {
   }
 
   static boolean contains(ByteString key) {
-    return KNOWN.contains(key);
+    return KNOWN.getIfPresent(key) != null;
   }
 
   static void add(ByteString key) {
-    KNOWN.add(key);
+    KNOWN.put(key, true);
   }
 }

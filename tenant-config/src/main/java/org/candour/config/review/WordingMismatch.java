@@ -106,18 +106,27 @@ public record WordingMismatch(
             .ifPresent(found::add);
       }
     }
-    Set<List<List<Amount>>> known =
-        base.clauses()
-            .map(clause -> List.of(Amount.in(clause.rule().says()), times(clause)))
-            .collect(Collectors.toSet());
+    Set<PolicyClause> unchanged = base.clauses().collect(Collectors.toSet());
     for (PolicyClause clause : draft.clauses().toList()) {
-      if (!known.contains(List.of(Amount.in(clause.rule().says()), times(clause)))) {
+      if (!unchanged.contains(clause)) {
         inClause(clause, national, text)
             .filter(other -> found.stream().noneMatch(other::isSameAs))
+            .filter(other -> !hasSameAmounts(base, clause))
             .ifPresent(found::add);
       }
     }
     return List.copyOf(found);
+  }
+
+  /** Returns whether the base version has the same disagreement, perhaps under another name. */
+  private static boolean hasSameAmounts(PlainPolicy base, PolicyClause clause) {
+    List<Amount> written = Amount.in(clause.rule().says());
+    List<Amount> set = times(clause);
+    return base.clauses()
+        .filter(
+            old ->
+                written.stream().allMatch(amount -> old.rule().says().contains(amount.written())))
+        .anyMatch(old -> Amount.in(old.rule().says()).equals(written) && times(old).equals(set));
   }
 
   private boolean isSameAs(WordingMismatch other) {

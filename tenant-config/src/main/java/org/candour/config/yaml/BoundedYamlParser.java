@@ -4,11 +4,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
 import org.candour.config.error.SourceLocation;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -24,7 +27,21 @@ public final class BoundedYamlParser {
 
   private static final SourceLocation TOP = new SourceLocation("", 1, 1);
 
+  private static final LongAdder PARSES = new LongAdder();
+
+  private record Parsed(Optional<YamlTree> tree, ErrorCollector errors) implements TextCache.Value {
+    @Override
+    public long estimatedBytes() {
+      return tree.map(YamlTree::estimatedBytes).orElse(0L) + errors.estimatedBytes();
+    }
+  }
+
   private BoundedYamlParser() {}
+
+  /** Returns how many texts this process has parsed, not counting answers from the cache. */
+  public static long parseCount() {
+    return PARSES.sum();
+  }
 
   /** Parses UTF-8 bytes. On failure, adds the errors to {@code defects} and returns empty. */
   public static Optional<YamlTree> parse(byte[] yaml, ErrorCollector errors) {
@@ -47,11 +64,39 @@ public final class BoundedYamlParser {
 
   /** Parses a text. On failure, adds the errors to {@code defects} and returns empty. */
   public static Optional<YamlTree> parse(String text, ErrorCollector errors) {
+    Parsed parsed =
+        TextCache.SHARED.get(Parsed.class, text, () -> parseUncached(text, event -> {}));
+    errors.addAll(parsed.errors());
+    return parsed.tree();
+  }
+
+  /**
+   * Parses a text for a caller that also needs the parser's events, and caches the tree for other
+   * callers. Returns empty if there is any error.
+   */
+  public static Optional<YamlTree> parseWithEvents(String text, Consumer<Event> listener) {
+    if (text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES) {
+      return Optional.empty();
+    }
+    Parsed fresh = parseUncached(text, listener);
+    Parsed parsed = TextCache.SHARED.get(Parsed.class, text, () -> fresh);
+    return parsed.tree().filter(tree -> parsed.errors().hasNoErrors());
+  }
+
+  private static Parsed parseUncached(String text, Consumer<Event> listener) {
+    PARSES.increment();
+    ErrorCollector errors = new ErrorCollector();
+    return new Parsed(buildTree(text, listener, errors), errors);
+  }
+
+  private static Optional<YamlTree> buildTree(
+      String text, Consumer<Event> listener, ErrorCollector errors) {
     LoadSettings settings = LoadSettings.builder().setCodePointLimit(MAX_BYTES).build();
     LineIndex lines = new LineIndex(text);
     SyntaxErrorExplainer cause = new SyntaxErrorExplainer(lines, errors);
     try {
-      return new YamlTreeBuilder(errors, lines).build(new Parse(settings).parseString(text));
+      return new YamlTreeBuilder(errors, lines)
+          .build(new Parse(settings).parseString(text), listener);
     } catch (MarkedYamlEngineException e) {
       cause.explain(e);
     } catch (ReaderException e) {

@@ -7,8 +7,12 @@ import org.candour.config.error.SourceLocation;
 
 /** A parsed document, with an index of node locations by path. */
 public final class YamlTree {
+  /** The approximate size of a node with its key, locations and map entries. */
+  private static final int NODE_BYTES = 350;
+
   private final YamlNode.Keys root;
   private final Map<String, SourceLocation> places = new HashMap<>();
+  private long estimatedBytes;
 
   public YamlTree(YamlNode.Keys root) {
     this.root = root;
@@ -17,6 +21,11 @@ public final class YamlTree {
 
   public YamlNode.Keys root() {
     return root;
+  }
+
+  /** Estimates the heap that the tree retains, which deep paths can make far more than its text. */
+  public long estimatedBytes() {
+    return estimatedBytes;
   }
 
   /**
@@ -48,6 +57,7 @@ public final class YamlTree {
   }
 
   private void index(YamlNode node) {
+    estimatedBytes += NODE_BYTES + 2L * node.place().path().length();
     places.putIfAbsent(node.place().path(), node.place());
     if (node instanceof YamlNode.Keys keys) {
       if (keys.at("says").isPresent() && keys.at("rule").orElse(keys) instanceof YamlNode.Text id) {
@@ -56,6 +66,8 @@ public final class YamlTree {
       keys.entries().values().forEach(this::index);
     } else if (node instanceof YamlNode.Items items) {
       items.items().forEach(this::index);
+    } else if (node instanceof YamlNode.Text text) {
+      estimatedBytes += 2L * text.text().length();
     }
   }
 

@@ -3,6 +3,7 @@ package org.candour.config.yaml;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError.Kind;
@@ -55,8 +56,9 @@ final class YamlTreeBuilder {
     this.lines = lines;
   }
 
-  Optional<YamlTree> build(Iterable<Event> events) {
+  Optional<YamlTree> build(Iterable<Event> events, Consumer<Event> listener) {
     for (Event event : events) {
+      listener.accept(event);
       if (!handle(event)) {
         return Optional.empty();
       }

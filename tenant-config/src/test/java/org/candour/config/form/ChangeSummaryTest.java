@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
-import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChanges;
@@ -42,7 +41,7 @@ class ChangeSummaryTest {
     }
 
     private static PlainPolicy read(String yaml) {
-      return ParsedDraft.policy(yaml, UploadContext.unknown()).orElseThrow();
+      return ParsedDraft.policy(yaml).orElseThrow();
     }
 
     private static List<Changed> changes(

@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.config.FrameworkReader;
-import org.candour.config.UploadContext;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.config.prose.PolicyClause;
@@ -123,8 +122,7 @@ class EditTargetTest {
      */
     List<String> problems() {
       PlainPolicy after =
-          ParsedDraft.policy(PolicySectionRemoval.of(text, at).text(), UploadContext.unknown())
-              .orElseThrow();
+          ParsedDraft.policy(PolicySectionRemoval.of(text, at).text()).orElseThrow();
       Set<List<Object>> left = comparisonKey(after.clauses(), true);
       Set<List<Object>> about = comparisonKey(after.clauses(), false);
       return section.clauses().stream()

@@ -148,8 +148,7 @@ class MultiSectionEditTest {
             .applyTo(before);
     List<Changed> changes =
         PolicyChanges.between(
-                ParsedDraft.policy(before, UploadContext.unknown()).orElseThrow(),
-                ParsedDraft.policy(now, UploadContext.unknown()).orElseThrow())
+                ParsedDraft.policy(before).orElseThrow(), ParsedDraft.policy(now).orElseThrow())
             .all();
     Changed quorum =
         changes.stream().filter(changed -> changed.at().equals(at)).findFirst().orElseThrow();
@@ -176,9 +175,8 @@ class MultiSectionEditTest {
     assertTrue(kent.contains(any));
     List<Changed> changes =
         PolicyChanges.between(
-                ParsedDraft.policy(kent, UploadContext.unknown()).orElseThrow(),
-                ParsedDraft.policy(kent.replace(any, alternatives), UploadContext.unknown())
-                    .orElseThrow())
+                ParsedDraft.policy(kent).orElseThrow(),
+                ParsedDraft.policy(kent.replace(any, alternatives)).orElseThrow())
             .all();
     assertEquals(1, changes.size(), changes::toString);
     return changes.get(0);

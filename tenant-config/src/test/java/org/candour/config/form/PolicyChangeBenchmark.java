@@ -26,14 +26,16 @@ public final class PolicyChangeBenchmark {
     long[] check = new long[TIMES];
     long[] describeTimes = new long[TIMES];
     for (int i = 0; i < TIMES; i++) {
+      // A new text each time, so that the edited one is not cached.
+      EditablePolicy revision = EditablePolicy.of(policy.yaml() + "# " + i + "\n").orElseThrow();
       long start = System.nanoTime();
       PolicySectionForm form =
-          PolicySectionForm.of(policy, EditablePolicy.parentPath(at), "quorum");
+          PolicySectionForm.of(revision, EditablePolicy.parentPath(at), "quorum");
       Map<String, List<String>> shown = form.currentValues();
       List<String> fewer = shown.get("each-of").subList(1, shown.get("each-of").size());
       String changed =
           YamlEdits.apply(
-              policy.yaml(),
+              revision.yaml(),
               form.edits(
                   name -> name.equals("each-of") ? fewer : shown.getOrDefault(name, List.of())));
       long edited = System.nanoTime();

@@ -5,7 +5,6 @@ import java.util.Optional;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
 import org.candour.application.request.PolicyTextService;
-import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
@@ -31,8 +30,8 @@ public record MergeConflictView(String part, String newest, String mine) {
   static List<MergeConflictView> between(
       List<PolicyTextService.MergeConflict> clashes, String newest, String other) {
     Optional<EditablePolicy> text = EditablePolicy.of(other);
-    Optional<PlainPolicy> plainPolicy = ParsedDraft.policy(newest, UploadContext.unknown());
-    Optional<PlainPolicy> policy = ParsedDraft.policy(other, UploadContext.unknown());
+    Optional<PlainPolicy> plainPolicy = ParsedDraft.policy(newest);
+    Optional<PlainPolicy> policy = ParsedDraft.policy(other);
     return clashes.stream()
         .map(
             mergeConflict ->

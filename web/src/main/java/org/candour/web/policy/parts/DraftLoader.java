@@ -9,8 +9,6 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.net.URI;
 import java.time.InstantSource;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.function.Function;
 import org.candour.application.Casework;
 import org.candour.application.policy.DraftView;
@@ -24,20 +22,6 @@ import org.candour.web.common.PageCallerResolver;
 /** Loads and parses the open draft for the business unit. */
 @ApplicationScoped
 public class DraftLoader {
-  private static final int CACHE_SIZE = 8;
-
-  private record Text(UploadContext upload, String yaml) {}
-
-  private final Map<Text, ParsedDraft> cache =
-      new LinkedHashMap<>(CACHE_SIZE, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Text, ParsedDraft> eldest) {
-          return size() > CACHE_SIZE;
-        }
-      };
-
   @Inject PageCallerResolver callers;
   @Inject Casework casework;
   @Inject InstantSource clock;
@@ -86,16 +70,11 @@ public class DraftLoader {
         caller, draft, read(caller, draft.policy().text()), read(caller, base(caller, draft)));
   }
 
-  /**
-   * Parses a policy text for this partnership as of today. Results are kept in a small LRU cache,
-   * because one page needs several.
-   */
+  /** Parses a policy text for this partnership as of today. */
   public ParsedDraft read(Caller caller, String yaml) {
     UploadContext upload =
         UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
-    synchronized (cache) {
-      return cache.computeIfAbsent(new Text(upload, yaml), text -> ParsedDraft.of(yaml, upload));
-    }
+    return ParsedDraft.of(yaml, upload);
   }
 
   private String base(Caller caller, DraftView draft) {
