@@ -5,12 +5,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.yaml.BoundedYamlParser;
@@ -77,14 +75,16 @@ public final class FrameworkJsonSchema {
   }
 
   /** Returns the schema and every subschema that may apply at the same location. */
-  Set<YamlNode.Keys> applicableSchemas(YamlNode.Keys schema) {
-    Set<YamlNode.Keys> all = new LinkedHashSet<>();
+  List<YamlNode.Keys> applicableSchemas(YamlNode.Keys schema) {
+    List<YamlNode.Keys> all = new ArrayList<>();
     gather(schema, all);
     return all;
   }
 
-  private void gather(YamlNode.Keys schema, Set<YamlNode.Keys> all) {
-    if (all.add(schema)) {
+  private void gather(YamlNode.Keys schema, List<YamlNode.Keys> all) {
+    // A set would hash everything below each schema, whereas unequal locations differ at once.
+    if (!all.contains(schema)) {
+      all.add(schema);
       subschemas(schema).forEach(keys -> gather(keys, all));
     }
   }

@@ -15,8 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +32,6 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.error.FrameworkError.Category;
 import org.candour.config.yaml.YamlNode;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * added to either one fails here until it is added to the other. If no test document makes the
  * reader look for a key, add it to {@code every-key.yaml}.
  */
-@Tag("thorough")
 @DisplayName("The published schema agrees with the reader")
 class FrameworkJsonSchemaTest {
   private static final int MORE = Integer.getInteger("candour.bent", 1);
@@ -49,6 +48,7 @@ class FrameworkJsonSchemaTest {
   private static final JsonSchema VALIDATOR =
       JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
           .getSchema(new String(FrameworkJsonSchema.text(), StandardCharsets.UTF_8));
+  private static final Map<String, Set<String>> REQUESTED_KEYS = requestedKeys();
 
   static Stream<byte[]> sound() {
     return Stream.concat(
@@ -69,37 +69,35 @@ class FrameworkJsonSchemaTest {
   @Test
   void every_key_the_reader_asks_for_is_in_the_schema_at_that_path() {
     List<String> missing = new ArrayList<>();
-    requestedKeys()
-        .forEach(
-            (part, keys) -> {
-              Set<String> known = SCHEMA.keys(SCHEMA.definition(part)).keySet();
-              keys.stream()
-                  .filter(key -> !known.contains(key))
-                  .forEach(
-                      key ->
-                          missing.add(
-                              "The reader asks for “"
-                                  + key
-                                  + "” in “"
-                                  + part
-                                  + "”. Add it under $defs → "
-                                  + part
-                                  + " → properties of framework.schema.json, with a description"
-                                  + " and an example."));
-            });
+    REQUESTED_KEYS.forEach(
+        (part, keys) -> {
+          Set<String> known = SCHEMA.keys(SCHEMA.definition(part)).keySet();
+          keys.stream()
+              .filter(key -> !known.contains(key))
+              .forEach(
+                  key ->
+                      missing.add(
+                          "The reader asks for “"
+                              + key
+                              + "” in “"
+                              + part
+                              + "”. Add it under $defs → "
+                              + part
+                              + " → properties of framework.schema.json, with a description"
+                              + " and an example."));
+        });
     assertEquals("", String.join("\n", missing));
   }
 
   @Test
   void every_key_of_the_schema_is_asked_for_by_the_reader_at_that_place() {
-    Map<String, Set<String>> asked = requestedKeys();
     List<String> unread = new ArrayList<>();
     SCHEMA
         .parts()
         .forEach(
             (part, schema) ->
                 SCHEMA.keys(schema).keySet().stream()
-                    .filter(key -> !asked.getOrDefault(part, Set.of()).contains(key))
+                    .filter(key -> !REQUESTED_KEYS.getOrDefault(part, Set.of()).contains(key))
                     .forEach(
                         key ->
                             unread.add(
@@ -121,7 +119,7 @@ class FrameworkJsonSchemaTest {
     int all = 0;
     for (byte[] yaml : sound().toList()) {
       JsonNode sound = MutatedFramework.json(yaml);
-      int times = (yaml.length < 25_000 ? 60 : 6) * MORE;
+      int times = (yaml.length < 25_000 ? Sample.size(20, 60) : Sample.size(0, 6)) * MORE;
       for (int i = 0; i < times; i++) {
         MutatedFramework bent = new MutatedFramework(sound, random);
         mutate(bent, i % 4);
@@ -227,15 +225,17 @@ class FrameworkJsonSchemaTest {
 
   /** Returns the schema definition that applies at a document path. */
   private static String part(String path) {
-    Set<YamlNode.Keys> here = SCHEMA.applicableSchemas(SCHEMA.root());
+    List<YamlNode.Keys> here = SCHEMA.applicableSchemas(SCHEMA.root());
     for (String step : path.isEmpty() ? new String[0] : path.replace("[", ".[").split("\\.")) {
-      Set<YamlNode.Keys> next = new LinkedHashSet<>();
+      List<YamlNode.Keys> next = new ArrayList<>();
       here.forEach(
           schema -> below(schema, step).ifPresent(s -> next.addAll(SCHEMA.applicableSchemas(s))));
       here = next;
     }
     Map<String, YamlNode.Keys> parts = new LinkedHashMap<>(SCHEMA.parts());
-    parts.values().retainAll(here);
+    Set<YamlNode.Keys> applicable = Collections.newSetFromMap(new IdentityHashMap<>());
+    applicable.addAll(here);
+    parts.values().retainAll(applicable);
     assertEquals(
         1,
         parts.size(),

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * Applies the edits that {@link YamlEdits#between} computes, each to the smallest section that
- * contains it. An edit parses its text twice, which is too slow on a whole policy when an update
+ * contains it. An edit parses its result, which is too slow on a whole policy when an update
  * changes hundreds of values.
  */
 public final class BatchEditor {

@@ -2,12 +2,10 @@ package org.candour.config.form;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.config.FrameworkJsonSchema;
 import org.candour.config.edit.YamlLayout;
@@ -31,12 +29,12 @@ final class SchemaNavigator {
 
   /** Returns the schema of the key at a path; empty if the key is unknown. */
   Optional<Map<?, ?>> at(String path) {
-    Set<Map<?, ?>> here = all(definition("framework"));
+    List<Map<?, ?>> here = all(definition("framework"));
     Optional<Map<?, ?>> found = Optional.of(definition("framework"));
     for (String step : segments(path)) {
       found = here.stream().flatMap(schema -> below(schema, step).stream()).findFirst();
-      Set<Map<?, ?>> next = new LinkedHashSet<>();
-      here.forEach(schema -> below(schema, step).ifPresent(child -> next.addAll(all(child))));
+      List<Map<?, ?>> next = new ArrayList<>();
+      here.forEach(schema -> below(schema, step).ifPresent(child -> gather(child, next)));
       here = next;
     }
     return found;
@@ -69,14 +67,16 @@ final class SchemaNavigator {
   }
 
   /** Returns the schema and every subschema that applies, or may apply, at the same position. */
-  private Set<Map<?, ?>> all(Map<?, ?> schema) {
-    Set<Map<?, ?>> all = new LinkedHashSet<>();
+  private List<Map<?, ?>> all(Map<?, ?> schema) {
+    List<Map<?, ?>> all = new ArrayList<>();
     gather(schema, all);
     return all;
   }
 
-  private void gather(Map<?, ?> schema, Set<Map<?, ?>> all) {
-    if (all.add(schema)) {
+  private void gather(Map<?, ?> schema, List<Map<?, ?>> all) {
+    // Compared by identity, because hashing a schema visits everything below it.
+    if (all.stream().noneMatch(seen -> seen == schema)) {
+      all.add(schema);
       ref(schema).ifPresent(name -> gather(definition(name), all));
       Stream.of("allOf", "anyOf")
           .flatMap(key -> items(schema, key).stream())

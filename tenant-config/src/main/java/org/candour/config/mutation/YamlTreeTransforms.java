@@ -20,7 +20,10 @@ final class YamlTreeTransforms {
         transform(root, node -> node == old ? other : Optional.of(node)).orElse(root);
   }
 
-  /** Transforms the nodes top-down. A node mapped to empty is removed with its key. */
+  /**
+   * Transforms the nodes top-down. A node mapped to empty is removed with its key. Unchanged
+   * subtrees are shared, not copied.
+   */
   static Optional<YamlNode> transform(
       YamlNode node, java.util.function.Function<YamlNode, Optional<YamlNode>> how) {
     Optional<YamlNode> changed = how.apply(node);
@@ -28,19 +31,25 @@ final class YamlTreeTransforms {
       return changed;
     }
     if (node instanceof YamlNode.Keys keys) {
-      Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
-      keys.entries()
-          .forEach(
-              (key, entry) ->
-                  transform(entry.value(), how)
-                      .ifPresent(
-                          value -> entries.put(key, new YamlNode.Entry(entry.key(), value))));
-      return Optional.of(new YamlNode.Keys(keys.place(), entries));
+      YamlNode.Keys result = keys;
+      for (Map.Entry<String, YamlNode.Entry> entry : keys.entries().entrySet()) {
+        YamlNode.Entry old = entry.getValue();
+        Optional<YamlNode> value = transform(old.value(), how);
+        if (value.isEmpty()) {
+          result = without(result, entry.getKey());
+        } else if (value.get() != old.value()) {
+          Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(result.entries());
+          entries.put(entry.getKey(), new YamlNode.Entry(old.key(), value.get()));
+          result = new YamlNode.Keys(keys.place(), entries);
+        }
+      }
+      return Optional.of(result);
     }
     if (node instanceof YamlNode.Items items) {
       List<YamlNode> all = new ArrayList<>();
       items.items().forEach(item -> transform(item, how).ifPresent(all::add));
-      return Optional.of(new YamlNode.Items(items.place(), all));
+      return Optional.of(
+          all.equals(items.items()) ? items : new YamlNode.Items(items.place(), all));
     }
     return Optional.of(node);
   }
