@@ -71,7 +71,7 @@ class EditorEncodingsTest {
   /** Word inserts non-breaking hyphens, which look like ordinary ones. */
   @Test
   void means_the_same_with_other_hyphens_in_every_name_of_a_whole_policy() {
-    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+    for (PartnershipId partnership : Sample.partnerships()) {
       String text = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
       String saved = text.replaceAll("(?<=[a-z])-(?=[a-z])", "\u2011");
       assertEquals(List.of(), read(saved).frameworkErrors());

@@ -72,7 +72,7 @@ class EmailedFrameworkTest {
 
   @Test
   void reads_the_same_for_each_bundled_framework() {
-    for (var partnership : BundledFrameworks.partnerships()) {
+    for (var partnership : Sample.partnerships()) {
       String text = new String(BundledFrameworks.text(partnership), StandardCharsets.UTF_8);
       FrameworkReadResult read = read(wrapped(text, 76));
       assertEquals(

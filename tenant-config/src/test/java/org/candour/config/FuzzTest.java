@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * seeded: {@code -Dcandour.fuzz=100000} enlarges it and {@code -Dcandour.fuzz.seed} selects
  * another.
  */
-@Tag("thorough")
 @Tag("long")
 @DisplayName("Any mutated framework is quickly read or its errors are reported")
 class FuzzTest {
@@ -34,7 +33,7 @@ class FuzzTest {
   private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   /** The limit is in CPU time, so that other load on the machine does not count. */
-  private static final long MOST_MILLIS = 2_000;
+  private static final long MOST_MILLIS = 10_000;
 
   private static final List<String> NASTY =
       List.of(

@@ -8,8 +8,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -30,8 +30,7 @@ class NothingNamedInCodeTest {
   /** Ids of bodies that are also everyday technical terms. Their full names are still checked. */
   private static final Set<String> TECHNICAL_TERMS = Set.of("delivery", "assurance", "csp");
 
-  private static final Pattern HUMP =
-      Pattern.compile("(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])");
+  private static final Pattern CASE_LABEL = Pattern.compile("case (?<!\\wcase )(?=[A-Z_]+\\b)");
 
   @Test
   void nowhere_in_the_main_sources_of_any_module() throws IOException {
@@ -42,9 +41,11 @@ class NothingNamedInCodeTest {
     assertTrue(files.size() > 100, "too few sources: " + files.size());
     for (Path file : files) {
       // In a switch, the keyword and a constant do not form a name.
-      String source = Files.readString(file).replaceAll("\\bcase (?=[A-Z_]+\\b)", "");
+      String source = CASE_LABEL.matcher(Files.readString(file)).replaceAll("");
       String text = " " + normalise(file.getFileName() + "\n" + source) + " ";
+      Set<String> words = new HashSet<>(List.of(text.split(" ", -1)));
       names.stream()
+          .filter(name -> words.containsAll(List.of(name.split(" ", -1))))
           .filter(name -> text.contains(" " + name + " "))
           .forEach(name -> found.add(file + " names “" + name + "”"));
     }
@@ -80,10 +81,25 @@ class NothingNamedInCodeTest {
 
   /** Normalises text to lower-case words separated by single spaces, however they were joined. */
   private static String normalise(String text) {
-    return HUMP.matcher(text)
-        .replaceAll(" ")
-        .toLowerCase(Locale.ROOT)
-        .replaceAll("[^a-z0-9]+", " ");
+    char[] letters = (" " + text + " ").toCharArray();
+    StringBuilder words = new StringBuilder(letters.length);
+    for (int i = 1; i < letters.length - 1; i++) {
+      char previous = letters[i - 1];
+      if (isAlphanumeric(letters[i])) {
+        boolean hump =
+            Character.isUpperCase(letters[i])
+                && (!Character.isUpperCase(previous) || Character.isLowerCase(letters[i + 1]));
+        if (hump || !isAlphanumeric(previous)) {
+          words.append(' ');
+        }
+        words.append(Character.toLowerCase(letters[i]));
+      }
+    }
+    return words.toString();
+  }
+
+  private static boolean isAlphanumeric(char character) {
+    return character < 128 && Character.isLetterOrDigit(character);
   }
 
   private static List<Path> sources() throws IOException {

@@ -95,6 +95,13 @@ public final class CasePageFixture {
     framework.bodies().values().forEach(c -> c.body().seats().forEach(s -> seat(c.body().id(), s)));
   }
 
+  private CasePageFixture(CasePageFixture referred) {
+    this.framework = referred.framework;
+    this.type = referred.type;
+    appointments.addAll(referred.appointments);
+    journal.addAll(referred.journal);
+  }
+
   /** Creates the case, or returns empty if no set of facts lets this review type begin. */
   public static Optional<CasePageFixture> of(Framework framework, ReviewType type) {
     for (int option = 0; option < 4; option++) {
@@ -198,8 +205,20 @@ public final class CasePageFixture {
    * Returns one fictional case for each review type of each bundled framework that lets one begin.
    */
   public static Stream<CasePageFixture> all() {
-    return BundledFrameworks.all().values().stream()
-        .flatMap(f -> f.caseTypes().stream().flatMap(t -> of(f, t).stream()));
+    return Referred.ALL.stream().map(CasePageFixture::new);
+  }
+
+  /** Refers each case once. Tests get copies, which they may change. */
+  private static final class Referred {
+    static final List<CasePageFixture> ALL =
+        BundledFrameworks.all().values().stream()
+            .flatMap(f -> f.caseTypes().stream().flatMap(t -> of(f, t).stream()))
+            .toList();
+  }
+
+  /** Returns a sample of {@link #all}, for a test that holds for every review type. */
+  public static Stream<CasePageFixture> sample() {
+    return Sample.ends(all());
   }
 
   /** Returns a newly opened matter of every type in the bundled frameworks. */

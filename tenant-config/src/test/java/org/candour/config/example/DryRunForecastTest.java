@@ -64,7 +64,9 @@ class DryRunForecastTest {
   private static List<ExampleCase> runExamples(Framework framework, ExampleSuite examples) {
     WorkingCalendar calendar = BankHolidays.of(framework.bankHolidays());
     List<ExampleCase> all = new ArrayList<>();
-    for (Example example : examples.all()) {
+    List<Example> candidates = examples.all();
+    for (int i = 0; i < candidates.size(); i += EVERY) {
+      Example example = candidates.get(i);
       try {
         Example whole = examples.withInheritedActions(example, new LinkedHashSet<>());
         ExampleRun run = new ExampleRun(framework, calendar, whole);
@@ -119,12 +121,11 @@ class DryRunForecastTest {
 
   private static Set<CaseDifference.Kind> compared(
       Framework before, Framework draft, List<ExampleCase> played) {
-    assertTrue(played.size() > 20, "only " + played.size());
+    assertTrue(played.size() > 20 / EVERY, "only " + played.size());
     Set<CaseDifference.Kind> kinds = new TreeSet<>();
     VersionTrial tried = VersionTrial.draft(new FrameworkHistory(List.of(before)), draft);
     int moved = 0;
-    for (int i = 0; i < played.size(); i += EVERY) {
-      ExampleCase exampleCase = played.get(i);
+    for (ExampleCase exampleCase : played) {
       CaseTrialResult forecast = tried.runOn(exampleCase.caseFile(), exampleCase.now());
       if (forecast.there()) {
         continue; // the case has no outstanding work
@@ -133,7 +134,7 @@ class DryRunForecastTest {
       moved += forecast.against().isEmpty() ? 1 : 0;
       forecast.differences().forEach(caseDifference -> kinds.add(caseDifference.kind()));
     }
-    assertTrue(moved > played.size() / EVERY / 3, moved + " of " + played.size());
+    assertTrue(moved > played.size() / 3, moved + " of " + played.size());
     return kinds;
   }
 

@@ -5,14 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.Sample;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Test fixture: the bundled frameworks as editable policies. */
 public final class EditablePolicyFixtures {
   private EditablePolicyFixtures() {}
 
+  /** Returns the fictional framework and a {@link Sample} of the others. */
   static Stream<EditablePolicy> frameworks() {
-    List<PartnershipId> all = new ArrayList<>(BundledFrameworks.partnerships());
+    List<PartnershipId> all = new ArrayList<>(Sample.partnerships());
     all.add(BundledFrameworks.example());
     return all.stream().map(EditablePolicyFixtures::of);
   }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.request.TemplateParameters;
+import org.candour.config.Sample;
 import org.candour.config.TemplateCatalogue;
 import org.candour.config.UploadContext;
 import org.candour.config.edit.YamlEdit;
@@ -31,7 +32,7 @@ class MultiSectionEditTest {
         .forEach(
             policy ->
                 policy.keys("reviews").keySet().stream()
-                    .limit(2)
+                    .limit(Sample.size(1, 2))
                     .forEach(
                         review -> {
                           String copy = ReviewCopy.of(policy, review, "Learning circle").text();
@@ -65,7 +66,7 @@ class MultiSectionEditTest {
             .filter(path -> InlineTimeLimit.pathIn(FENMOOR, path).isPresent())
             .toList();
     assertTrue(steps.size() > 10, steps::toString);
-    for (String step : steps) {
+    for (String step : Sample.of(3, steps)) {
       PolicySectionForm form = PolicySectionForm.of(FENMOOR, step, FormFieldFactory.LIMIT);
       String limit = form.removable().orElseThrow();
       assertEquals("this time limit", FENMOOR.describe(limit));

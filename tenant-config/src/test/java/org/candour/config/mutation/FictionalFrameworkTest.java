@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
+import org.candour.config.Sample;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.mutation.RuleCoverage.Coverage;
@@ -27,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * Uses a fifth framework, with rules that none of the four bundled ones has. It must load as data
  * alone, and its examples must catch mutations as theirs do.
  */
-@Tag("thorough")
 @DisplayName("A fictional framework whose rules differ in kind from all the others")
 class FictionalFrameworkTest {
   private static final PartnershipId ID = BundledFrameworks.example();
@@ -68,7 +68,7 @@ class FictionalFrameworkTest {
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> not = new TreeSet<>();
     RuleCoverageCache.of(ID)
-        .coverage(rules)
+        .coverage(Set.copyOf(Sample.of(4, rules)))
         .forEach(
             (rule, how) -> {
               if (how != Coverage.YES) {
@@ -79,6 +79,7 @@ class FictionalFrameworkTest {
   }
 
   @Test
+  @Tag("long")
   void has_examples_that_detect_mutations() {
     RuleCoverage.MutationReport bent =
         RuleCoverageCache.of(ID).runMutations(WHOLE ? Integer.MAX_VALUE : SAMPLE, 20260105L);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.candour.config.BundledFrameworks;
+import org.candour.config.Sample;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyChanges;
@@ -19,34 +20,22 @@ import org.candour.config.yaml.YamlNode;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mutates a framework in one place and compares it with the original, sentence by sentence. */
 @DisplayName("Every change to a framework shows in the comparison of versions")
 class MutationsAppearInComparisonTest {
-  private static final int SAMPLE = 12;
+  private static final int SAMPLE = Sample.size(8, Integer.MAX_VALUE);
   private static final long SEED = 20260318L;
 
   static Stream<PartnershipId> shipped() {
-    return BundledFrameworks.partnerships().stream();
+    return Sample.partnerships().stream();
   }
 
   @ParameterizedTest
   @MethodSource("shipped")
-  void in_some_places(PartnershipId partnership) {
-    assertChangesReported(partnership, SAMPLE);
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @MethodSource("shipped")
-  void in_every_place(PartnershipId partnership) {
-    assertChangesReported(partnership, Integer.MAX_VALUE);
-  }
-
-  private static void assertChangesReported(PartnershipId partnership, int most) {
+  void wherever_it_is_made(PartnershipId partnership) {
     YamlNode.Keys root =
         BoundedYamlParser.parse(BundledFrameworks.text(partnership), new ErrorCollector())
             .orElseThrow()
@@ -57,14 +46,15 @@ class MutationsAppearInComparisonTest {
     Collections.shuffle(bends, new Random(SEED));
     int changed = 0;
     List<String> wrong = new ArrayList<>();
-    for (Mutation bend : bends.subList(0, Math.min(most, bends.size()))) {
+    for (Mutation bend : bends.subList(0, Math.min(SAMPLE, bends.size()))) {
       Optional<PlainPolicy> is = MutantParser.read(bend.root()).map(PlainPolicy::of);
-      if (is.isEmpty() || PolicyMarkdownRenderer.of(is.get()).equals(words)) {
+      if (is.isEmpty()) {
         continue;
       }
-      changed++;
       List<PolicyChanges.Changed> all = PolicyChanges.between(was, is.get()).all();
-      if (all.isEmpty()) {
+      if (!all.isEmpty()) {
+        changed++;
+      } else if (!PolicyMarkdownRenderer.of(is.get()).equals(words)) {
         wrong.add(bend.describe() + ": nothing is told");
       }
       all.stream()

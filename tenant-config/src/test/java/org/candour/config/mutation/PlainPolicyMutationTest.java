@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * exposes any limit, seat, sub-condition or option that no sentence mentions. {@code
  * -Dcandour.proof=whole} mutates every position.
  */
-@Tag("thorough")
 @Tag("long")
 @DisplayName("Every change to a framework changes its plain-English description")
 class PlainPolicyMutationTest {

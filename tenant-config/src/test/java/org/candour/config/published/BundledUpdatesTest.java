@@ -63,6 +63,7 @@ class BundledUpdatesTest {
     assertThat(layout(update.merged().text()).value(path)).contains("warn");
     assertThat(update.conflicts())
         .containsExactly(new PolicyTextService.MergeConflict(path, "warn", "refuse"));
+    assertThat(outdated(update.merged().text(), own.text())).as("offered again").isEmpty();
   }
 
   @Test
@@ -78,6 +79,7 @@ class BundledUpdatesTest {
   }
 
   @Test
+  @Tag("long")
   void is_not_offered_again_once_taken_even_through_a_later_merge() {
     PolicyText own = bundled(DUDLEY, 3);
     String updated = BundledUpdates.apply(DUDLEY, 3, own).merged().text();

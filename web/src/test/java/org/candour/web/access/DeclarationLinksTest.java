@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class DeclarationLinksTest {
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void lead_back_only_to_a_page_of_the_same_partnership(CasePageFixture scenes) {
     Caller caller = scenes.caller();
     String home = "/p/" + caller.who().partnership().value();

@@ -158,7 +158,7 @@ class CalendarPagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_which_dates_move_before_any_does(CasePageFixture scenes) {
     CloseDaysForm form =
         new CloseDaysForm(

@@ -75,7 +75,7 @@ class CaseOverviewTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void has_at_most_one_green_button_one_clock_and_one_current_stage(CasePageFixture fixture) {
     for (CaseView view : List.of(fixture.view(), fixture.advance().view())) {
       CasePage page = page(view, null);
@@ -196,7 +196,7 @@ class CaseOverviewTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void labels_on_the_clock_stay_inside_it_and_in_order(CasePageFixture fixture) {
     for (ClockView clock : page(fixture.advance().view(), null).clock()) {
       assertThat(

@@ -41,7 +41,7 @@ class CasePageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_a_case_under_any_framework(CasePageFixture scenes) {
     String begun = casePage(scenes);
     assertTrue(begun.contains("Child &lt;F&gt;"), begun);
@@ -52,7 +52,7 @@ class CasePageFactoryTest {
 
   /** Emails, work lists and API clients link to these anchors. */
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void keep_the_anchors_that_links_point_to(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     String page = casePage(scenes, view);
@@ -64,7 +64,7 @@ class CasePageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_the_known_facts_and_test_results(CasePageFixture scenes) {
     CaseView view = scenes.view();
     KnownFactsPage known = KnownFactsPage.of(view);
@@ -74,7 +74,7 @@ class CasePageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_the_whole_history(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     HistoryPage page = HistoryPage.of(view);
@@ -85,7 +85,7 @@ class CasePageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void draw_the_timeline_and_say_the_same_as_a_table(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     TimelinePage page = TimelinePage.of(view, CaseHeader.of(view, "/timeline"));
@@ -95,7 +95,7 @@ class CasePageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void say_who_has_opened_it_in_what_capacity_and_who_was_refused(CasePageFixture scenes) {
     CaseView view = scenes.view();
     Instant at = Instant.parse("2026-01-14T09:15:00Z");
@@ -353,7 +353,7 @@ class CasePageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void offer_the_access_log_to_those_who_oversee_it(CasePageFixture scenes) {
     Caller unit = scenes.caller();
     assertTrue(tabs(scenes, unit).contains("Access log"));

@@ -18,6 +18,7 @@ import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
+import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.LimitedCasePage;
 import org.candour.web.common.MenuSection;
@@ -54,6 +55,10 @@ class LimitedCasePageTest {
     return CasePageFixture.all().filter(fixture -> request(fixture.view(), "police").isPresent());
   }
 
+  static Stream<CasePageFixture> sample() {
+    return Sample.ends(asking());
+  }
+
   private static String render(CaseView view, String... agencies) {
     List<ReturnView> requests =
         Stream.of(agencies).flatMap(agency -> request(view, agency).stream()).toList();
@@ -64,7 +69,7 @@ class LimitedCasePageTest {
   }
 
   @ParameterizedTest
-  @MethodSource("asking")
+  @MethodSource("sample")
   void says_what_is_needed_and_who_will_read_it_before_the_start_button(CasePageFixture fixture) {
     String html = render(fixture.advance().view(), "police");
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocumentsPageTest {
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void leads_to_the_report_only_where_the_framework_has_one(CasePageFixture scene) {
     CaseView view = scene.advance().view();
     FilesView files =

@@ -59,7 +59,7 @@ class FamilyPagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void render_for_every_review_type_before_any_family_is_recorded(CasePageFixture scenes) {
     CaseView view = scenes.view();
     FamilyMemberForm subject =

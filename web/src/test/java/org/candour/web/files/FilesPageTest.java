@@ -59,7 +59,7 @@ class FilesPageTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void lists_files_and_accepts_uploads_under_any_framework(CasePageFixture scenes) {
     CaseView caseView = scenes.advance().view();
     String empty = page(view(caseView), "");

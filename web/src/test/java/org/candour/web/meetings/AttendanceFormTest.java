@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AttendanceFormTest {
   /** Returns the cases in which a body makes a decision. */
   static Stream<CasePageFixture> met() {
-    return CasePageFixture.all().filter(scenes -> !scenes.advance().decidedByBodies().isEmpty());
+    return CasePageFixture.sample().filter(scenes -> !scenes.advance().decidedByBodies().isEmpty());
   }
 
   private static MeetingView meeting(CasePageFixture scenes) {

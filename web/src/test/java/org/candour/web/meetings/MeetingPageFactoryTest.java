@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The pages of a meeting")
 class MeetingPageFactoryTest {
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_the_meeting_status_under_any_framework(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView view = scenes.meeting(step);
@@ -48,7 +48,7 @@ class MeetingPageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void ask_who_is_in_the_chair_and_say_who_may_be(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView view = scenes.meeting(step);
@@ -67,7 +67,7 @@ class MeetingPageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_what_a_scrutineer_challenges_and_where_it_is_answered(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView view = challenged(scenes.meeting(step));
@@ -85,7 +85,7 @@ class MeetingPageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void are_not_red_before_the_meeting_starts(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView view = scenes.meeting(step);
@@ -105,7 +105,7 @@ class MeetingPageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void offer_to_book_a_rapid_review_meeting_on_day_1(CasePageFixture scenes) {
     CaseView view = scenes.view();
     CaseMeetingsPage page = CaseMeetingsPage.of(view, link -> PackStatus.NONE);
@@ -147,7 +147,7 @@ class MeetingPageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void schedule_a_meeting_for_a_decision(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     for (Step.Decision step : scenes.decidedByBodies()) {
@@ -164,7 +164,7 @@ class MeetingPageFactoryTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void list_the_meetings_and_call_one(CasePageFixture scenes) {
     Page frame = Page.of(scenes.caller(), MenuSection.MEETINGS, "Meetings");
     AtInstant soon = new AtInstant(CasePageFixture.NOW.plusSeconds(86_400));

@@ -180,7 +180,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void list_everybody_with_current_past_and_future_appointments(CasePageFixture scenes) {
     String html =
         render(
@@ -197,7 +197,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_a_person_and_to_those_who_appoint_what_may_be_done(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     String html =
@@ -220,7 +220,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_every_seat_of_a_day_with_what_is_vacant(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     SeatsPage page = SeatsPage.of(view, scenes.caller(), FormData.empty(), List.of());
@@ -234,7 +234,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_the_journal_newest_first_with_names(CasePageFixture scenes) {
     PeopleHistory history =
         new PeopleHistory(view(scenes.framework, true), journal(scenes.framework), List.of(), true);
@@ -250,7 +250,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_no_withheld_number_of_a_sample(CasePageFixture scenes) {
     List<JournalEntry> journal = new ArrayList<>();
     SampleDrawn whole =
@@ -266,7 +266,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void offer_every_role_and_parse_it_back(CasePageFixture scenes) {
     AppointmentOptions choices = new AppointmentOptions(scenes.framework);
     for (var pick : choices.all()) {
@@ -283,7 +283,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void ask_for_role_and_dates_then_declarations_then_show_a_preview(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     AppointmentForm empty = new AppointmentForm(BEN, view, scenes.caller(), formData("who", "ben"));
@@ -325,7 +325,7 @@ class PeoplePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void end_at_once_or_with_a_day(CasePageFixture scenes) {
     PeopleView view = view(scenes.framework, true);
     var status = view.roster().appointment("a1").orElseThrow();

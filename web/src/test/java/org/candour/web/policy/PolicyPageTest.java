@@ -21,6 +21,7 @@ import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.web.CasePageFixture;
+import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -48,8 +49,12 @@ class PolicyPageTest {
     return FRAMEWORKS.values().stream();
   }
 
+  static Stream<Framework> sample() {
+    return Sample.last(frameworks());
+  }
+
   @ParameterizedTest
-  @MethodSource("frameworks")
+  @MethodSource("sample")
   void lead_from_the_index_to_every_rule_on_short_pages(Framework framework) {
     Map<String, String> pages = crawl(reader(framework));
     String topics =
@@ -73,7 +78,7 @@ class PolicyPageTest {
   }
 
   @ParameterizedTest
-  @MethodSource("frameworks")
+  @MethodSource("sample")
   void keep_every_anchor_of_the_whole_policy_on_the_index(Framework framework) {
     PolicyReader reader = reader(framework);
     List<String> whole = found(ID, html(reader, PolicyReader.WHOLE, ""));

@@ -78,7 +78,7 @@ class RequestPagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void offer_agencies_and_current_organisations_in_every_review(CasePageFixture fixture) {
     CaseView view = fixture.view();
     String agency = view.framework().policyAgencies().get(0).id();
@@ -119,7 +119,7 @@ class RequestPagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void offer_no_reminder_to_an_agency_that_cannot_be_emailed(CasePageFixture fixture) {
     CaseView view = fixture.advance().view();
     ReturnsPage page =

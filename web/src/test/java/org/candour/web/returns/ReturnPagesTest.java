@@ -30,6 +30,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
+import org.candour.web.Sample;
 import org.candour.web.StepStatusFixtures;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
@@ -98,8 +99,12 @@ class ReturnPagesTest {
         .filter(casePageFixture -> step(casePageFixture.advance().view()).isPresent());
   }
 
+  static Stream<CasePageFixture> sample() {
+    return Sample.ends(asking());
+  }
+
   @ParameterizedTest
-  @MethodSource("asking")
+  @MethodSource("sample")
   void have_a_form_with_room_for_what_is_known_in_every_partnership(CasePageFixture scenes) {
     String html = render(of(scenes.advance().view()), FormData.empty(), List.of());
     assertTrue(html.contains("value=\"send\""), html);
@@ -188,7 +193,7 @@ class ReturnPagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("asking")
+  @MethodSource("sample")
   void show_no_rule_ids_and_send_no_nil_return_unconfirmed(CasePageFixture scenes) {
     ReturnView view = of(scenes.advance().view());
 

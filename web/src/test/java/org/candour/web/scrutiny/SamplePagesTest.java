@@ -163,7 +163,7 @@ class SamplePagesTest {
   @Nested
   class The_form {
     @ParameterizedTest
-    @MethodSource("org.candour.web.CasePageFixture#all")
+    @MethodSource("org.candour.web.CasePageFixture#sample")
     void offers_the_kinds_of_review_of_the_partnership(CasePageFixture scenes) {
       SampleForm form = new SampleForm(caller(scenes, true), FormData.empty(), TODAY, true);
       List<String> kinds = form.kinds().stream().map(k -> k.value()).toList();

@@ -59,7 +59,7 @@ class CorrectionFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void is_there_for_every_answer_of_every_entry(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     for (JournalEntry entry : view.history()) {
@@ -79,7 +79,7 @@ class CorrectionFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void does_not_withdraw_the_opening_of_a_review(CasePageFixture scenes) {
     CaseView view = scenes.view();
     JournalEntry opening = entry(view, ReviewEvent.ReviewOpened.class);

@@ -37,7 +37,7 @@ class OpenedByMistakePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void ask_how_it_came_about_and_show_it_to_check(CasePageFixture scenes) {
     SetAsideForm empty = form(scenes);
     String html = render(empty, "form", empty.errors());
@@ -50,7 +50,7 @@ class OpenedByMistakePagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void show_a_field_error_if_the_other_case_does_not_exist(CasePageFixture scenes) {
     Reason none =
         Reason.integrity("instead", "You do not have access to a case with that reference.");

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The form of a referral")
 class ReferralFormTest {
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void asks_what_the_framework_asks(CasePageFixture scenes) {
     ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), FormData.empty());
     Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer");
@@ -45,7 +45,7 @@ class ReferralFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void reports_every_error_at_once(CasePageFixture scenes) {
     MultivaluedMap<String, String> formFields = new MultivaluedHashMap<>();
     formFields.putSingle("basis", "report");
@@ -62,7 +62,7 @@ class ReferralFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void into_a_case_shows_what_is_known_and_does_not_ask_it_again(CasePageFixture scenes) {
     ReferralForm form =
         new ReferralForm(
@@ -141,7 +141,7 @@ class ReferralFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void asks_each_question_once(CasePageFixture scenes) {
     ReferralPage page =
         ReferralForm.of(scenes.type, scenes.caller(), FormData.empty()).page("/refer", List.of());

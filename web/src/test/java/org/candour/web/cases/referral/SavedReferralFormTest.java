@@ -30,7 +30,7 @@ class SavedReferralFormTest {
           Pattern.DOTALL);
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void is_shown_again_as_the_page_shows_it_after_a_mistake(CasePageFixture scenes) {
     String blank = page(scenes, FormData.empty());
     Map<String, List<String>> sent = answers(blank);

@@ -59,7 +59,7 @@ class FactsFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void records_nothing_when_submitted_unchanged(CasePageFixture scenes) {
     CaseView view = scenes.view();
     String page = page(view, FormData.empty(), List.of());

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The form for a step")
 class StepFormTest {
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void exists_for_every_offer(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     for (Offer offer : view.assessment().reviews().get(0).offers()) {
@@ -58,7 +58,7 @@ class StepFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void keeps_what_was_typed_and_says_what_is_wrong(CasePageFixture scenes) {
     CaseView view = scenes.advance().view();
     for (Offer offer : view.assessment().reviews().get(0).offers()) {
@@ -209,7 +209,7 @@ class StepFormTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void shows_what_is_known_of_the_case_in_its_form(CasePageFixture scenes) {
     CaseView view = scenes.view();
     FactsForm form = new FactsForm(view, scenes.caller(), FormData.empty());

@@ -208,7 +208,7 @@ class DecisionAtMeetingTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void offers_only_votes_that_the_voting_rule_accepts(CasePageFixture scenes) {
     Facts facts = scenes.view().assessment().facts();
     for (Step.Decision step : scenes.decidedByBodies()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisplayName("The pages of a decision")
 class DecisionFormTest {
   @ParameterizedTest
-  @MethodSource("org.candour.web.CasePageFixture#all")
+  @MethodSource("org.candour.web.CasePageFixture#sample")
   void go_from_the_options_to_the_questions_to_the_check(CasePageFixture scenes) {
     for (Step.Decision step : scenes.advance().decidedByBodies()) {
       MeetingView meeting = scenes.meeting(step);

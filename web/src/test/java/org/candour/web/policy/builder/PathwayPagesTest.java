@@ -29,6 +29,7 @@ import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.CasePageFixture;
+import org.candour.web.Sample;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.form.FormData;
 import org.candour.web.policy.parts.OpenDraft;
@@ -46,6 +47,10 @@ class PathwayPagesTest {
   static Stream<CasePageFixture> partnerships() {
     Set<String> seen = new HashSet<>();
     return CasePageFixture.all().filter(scene -> seen.add(scene.framework.partnership().value()));
+  }
+
+  static Stream<CasePageFixture> sample() {
+    return Sample.last(partnerships());
   }
 
   private static OpenDraft draft(CasePageFixture scene, UnaryOperator<String> change) {
@@ -105,7 +110,7 @@ class PathwayPagesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("partnerships")
+  @MethodSource("sample")
   void every_review_type_has_a_diagram_forms_and_tables(CasePageFixture scene) {
     OpenDraft draft = draft(scene, text -> text);
     Framework framework = draft.read().framework().orElseThrow();
