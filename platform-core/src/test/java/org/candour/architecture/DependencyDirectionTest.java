@@ -14,8 +14,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,10 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("Imports run one way")
 class DependencyDirectionTest {
-  private static final JavaClasses CORE =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("org.candour");
+  private static final JavaClasses CORE = CoreClasses.ALL;
 
   @Test
   void the_classes_under_test_are_found() {

@@ -6,8 +6,6 @@ import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nam
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import org.candour.application.store.AppointmentRepository;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -24,9 +22,6 @@ class PeopleRowsTest {
             target(owner(type(AppointmentRepository.class)))
                 .and(target(nameMatching("upsertPerson|appoint|change"))))
         .because("they are read again only when that journal has a newer entry")
-        .check(
-            new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages("org.candour"));
+        .check(CoreClasses.ALL);
   }
 }

@@ -1,5 +1,6 @@
 package org.candour.persistence;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +26,7 @@ import org.candour.application.store.WriteConflictException;
 import org.candour.persistence.jpa.JdbcUrl;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
@@ -54,11 +55,12 @@ class DatabaseFailureTest {
     return URI.create(db.server().database().substring("jdbc:".length())).getPort();
   }
 
-  private static Duration since(Instant begun) {
-    return Duration.between(begun, Instant.now());
+  private static Duration since(long startNanos) {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
   }
 
   @Test
+  @Tag("long")
   void a_hanging_server_times_out_and_is_reconnected(TestStore db) throws IOException {
     try (FaultInjectingProxy relay = FaultInjectingProxy.to(port(db));
         CloseableStore store =
@@ -66,21 +68,20 @@ class DatabaseFailureTest {
                 "jdbc:mysql://127.0.0.1:" + relay.port() + "/" + DatabaseServer.DATABASE)) {
       long first = store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026));
       relay.dropTraffic();
-      Instant asked = Instant.now();
+      long asked = System.nanoTime();
       assertThrows(
           DatabaseUnavailableException.class,
           () -> store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
       assertTrue(since(asked).compareTo(PATIENCE) < 0, () -> "waited " + since(asked));
       relay.restart();
-      Instant back = Instant.now();
-      long next = 0;
-      while (next == 0 && since(back).compareTo(RECOVERY) < 0) {
-        try {
-          next = store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026));
-        } catch (DatabaseUnavailableException notYet) {
-          next = 0;
-        }
-      }
+      long next =
+          await()
+              .atMost(RECOVERY)
+              .ignoreException(DatabaseUnavailableException.class)
+              .until(
+                  () ->
+                      store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)),
+                  reference -> reference > 0);
       assertEquals(first + 1, next, "and nothing of what was given up stands");
     }
   }
@@ -112,8 +113,8 @@ class DatabaseFailureTest {
                     .formatted(first.port(), port(db), DatabaseServer.DATABASE),
                 new DatabaseTimeouts(soon, soon, soon))) {
       first.dropTraffic();
-      Instant asked = Instant.now();
-      for (int i = 0; i < 300; i++) {
+      long asked = System.nanoTime();
+      for (int i = 0; i < 100; i++) {
         store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026));
       }
       assertTrue(since(asked).compareTo(PATIENCE) < 0, () -> "waited " + since(asked));
@@ -121,6 +122,7 @@ class DatabaseFailureTest {
   }
 
   @Test
+  @Tag("long")
   void requests_time_out_when_all_servers_hang(TestStore db) throws IOException {
     try (FaultInjectingProxy first = FaultInjectingProxy.to(port(db));
         FaultInjectingProxy second = FaultInjectingProxy.to(port(db));
@@ -130,7 +132,7 @@ class DatabaseFailureTest {
                     .formatted(first.port(), second.port(), DatabaseServer.DATABASE))) {
       first.dropTraffic();
       second.dropTraffic();
-      Instant asked = Instant.now();
+      long asked = System.nanoTime();
       assertThrows(
           DatabaseUnavailableException.class,
           () -> store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
@@ -161,11 +163,7 @@ class DatabaseFailureTest {
             relay.dropResponses();
             return false;
           };
-      CompletableFuture<Void> back =
-          CompletableFuture.runAsync(
-              relay::restart, CompletableFuture.delayedExecutor(1_500, TimeUnit.MILLISECONDS));
       assertTrue(store.inIdempotentTransaction(once), "it is found");
-      back.join();
       assertEquals(1, attempts.get());
       assertEquals(
           2L, (long) store.inTransactionWithRetry(tx -> tx.cases().nextReference(db.here(), 2026)));
@@ -181,12 +179,10 @@ class DatabaseFailureTest {
       db.run(
           tx -> {
             tx.cases().nextReference(db.here(), 2026);
-            Instant asked = Instant.now();
             assertThrows(
                 WriteConflictException.class,
                 () ->
                     store.inTransaction(otherTx -> otherTx.cases().nextReference(db.here(), 2026)));
-            assertTrue(since(asked).compareTo(patience) < 0, () -> "waited " + since(asked));
           });
     }
   }

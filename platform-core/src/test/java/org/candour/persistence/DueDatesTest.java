@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @OnDatabase
 @DisplayName("The deadline projection")
 class DueDatesTest {
+  private static final int MANY_CASES = Boolean.getBoolean("candour.test.whole") ? 20_000 : 2_000;
   private static final Instant NOW = TestStore.NOW;
 
   @Test
@@ -155,7 +156,7 @@ class DueDatesTest {
    * own counters.
    */
   @Test
-  void costs_as_much_at_twenty_thousand_open_cases_as_at_one_thousand(TestStore db) {
+  void costs_as_much_with_many_more_open_cases_as_with_one_thousand(TestStore db) {
     DueFilter all = DueFilter.overdueAt(NOW.plus(Duration.ofDays(365)));
     DueFilter dueFilter = all.owedBy(Set.of("lead-6", "lead-8", "nobody"));
     BulkCaseInserter.openCases(db, 0, 1_000);
@@ -165,7 +166,7 @@ class DueDatesTest {
     long membersOwnAtOneThousand = rowsRead(db, MEMBER, dueFilter);
     long countedAtOneThousand = readToCount(db, all);
     long countedMineAtOneThousand = readToCount(db, dueFilter);
-    BulkCaseInserter.openCases(db, 1_000, 20_000);
+    BulkCaseInserter.openCases(db, 1_000, MANY_CASES);
     sameAs(allAtOneThousand, rowsRead(db, TestStore.ALL, all));
     sameAs(mineAtOneThousand, rowsRead(db, TestStore.ALL, dueFilter));
     sameAs(membersAtOneThousand, rowsRead(db, MEMBER, all));
@@ -189,11 +190,11 @@ class DueDatesTest {
         });
   }
 
-  private static void sameAs(long atOneThousand, long atTwentyThousand) {
+  private static void sameAs(long atOneThousand, long atMany) {
     assertTrue(atOneThousand > 0);
     assertTrue(
-        atTwentyThousand <= atOneThousand * 1.2,
-        atOneThousand + " rows read at 1,000 cases, " + atTwentyThousand + " at 20,000");
+        atMany <= atOneThousand * 1.2,
+        atOneThousand + " rows read at 1,000 cases, " + atMany + " at " + MANY_CASES);
   }
 
   /**

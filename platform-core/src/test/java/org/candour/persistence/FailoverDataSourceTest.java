@@ -10,10 +10,12 @@ import org.candour.persistence.jpa.FailoverDataSource;
 import org.candour.persistence.jpa.JdbcUrl;
 import org.candour.persistence.sql.Sql;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @OnDatabase
 @DisplayName("Of the servers in a JDBC URL")
+@Tag("long")
 class FailoverDataSourceTest {
   private static final String USER = "candour_test_named";
 

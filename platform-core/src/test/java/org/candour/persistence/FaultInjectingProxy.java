@@ -41,7 +41,10 @@ final class FaultInjectingProxy implements AutoCloseable {
     silent = true;
   }
 
-  /** Forwards requests, so that they are executed, but drops the responses. */
+  /**
+   * Forwards requests, so that they are executed, but drops the responses until the client gives up
+   * on a connection.
+   */
   void dropResponses() {
     mute = true;
   }
@@ -79,15 +82,21 @@ final class FaultInjectingProxy implements AutoCloseable {
 
   private void forward(Socket from, Socket to, boolean answers) {
     byte[] buffer = new byte[8192];
+    boolean dropped = false;
     try (InputStream in = from.getInputStream();
         OutputStream out = to.getOutputStream()) {
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         if (!silent && !(mute && answers)) {
           out.write(buffer, 0, count);
+        } else {
+          dropped = true;
         }
       }
     } catch (IOException ended) {
       end(to);
+    }
+    if (dropped) {
+      mute = false;
     }
   }
 

@@ -174,9 +174,9 @@ class OutboxRepositoryTest {
   }
 
   @Test
-  void keep_a_job_on_one_node_until_its_lease_expires(TestStore db) throws Exception {
+  void keep_a_job_on_one_node_until_its_lease_expires(TestStore db) {
     String job = "job-" + db.here();
-    Duration length = Duration.ofMillis(300);
+    Duration length = Duration.ofHours(1);
     assertTrue(
         db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)));
     assertFalse(
@@ -184,7 +184,10 @@ class OutboxRepositoryTest {
     assertTrue(
         db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", length)),
         "prolonged");
-    Thread.sleep(400);
+    // The holder renews for no time, so the lease has expired by the next statement.
+    assertTrue(
+        db.asked(
+            tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-1", Duration.ZERO)));
     assertTrue(
         db.asked(tx -> tx.repository(LeaseRepository.class).tryLease(job, "node-2", length)));
     assertFalse(

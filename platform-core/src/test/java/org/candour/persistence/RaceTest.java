@@ -1,9 +1,11 @@
 package org.candour.persistence;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -118,16 +120,21 @@ class RaceTest {
     assertTrue(refused.toString().contains("already stored"), refused.toString());
   }
 
-  private static boolean retryUntilCommitted(Runnable work) throws InterruptedException {
-    for (int attempt = 1; ; attempt++) {
-      try {
-        work.run();
-        return true;
-      } catch (WriteConflictException e) {
-        assertTrue(attempt < 100, "lost 100 times");
-        Thread.sleep(ThreadLocalRandom.current().nextInt(1, 5 * Math.min(attempt, 10)));
-      }
-    }
+  private static boolean retryUntilCommitted(Runnable work) {
+    await()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(
+            (attempt, previous) -> Duration.ofMillis(ThreadLocalRandom.current().nextInt(1, 50)))
+        .atMost(Duration.ofMinutes(1))
+        .dontCatchUncaughtExceptions()
+        .ignoreExceptionsInstanceOf(WriteConflictException.class)
+        .until(
+            () -> {
+              work.run();
+              return true;
+            });
+    return true;
   }
 
   private static <T> List<T> concurrently(int count, Callable<T> work) throws Exception {

@@ -1,9 +1,11 @@
 package org.candour.persistence;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -11,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.candour.persistence.jpa.FailoverDataSource;
 import org.junit.jupiter.api.DisplayName;
@@ -29,7 +30,7 @@ class SchemaMigrationLockTest {
     Runnable migration =
         () -> {
           assertEquals(1, now.incrementAndGet());
-          LockSupport.parkNanos(20_000_000);
+          await().during(Duration.ofMillis(20)).until(() -> now.get() == 1);
           now.decrementAndGet();
           done.incrementAndGet();
         };

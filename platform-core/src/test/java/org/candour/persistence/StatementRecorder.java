@@ -15,12 +15,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A JDBC driver interceptor that records each data statement sent to the server on this thread. */
 public class StatementRecorder implements QueryInterceptor {
-  private static final ThreadLocal<List<String>> SENT = ThreadLocal.withInitial(ArrayList::new);
+  private static final ThreadLocal<List<String>> SENT = new ThreadLocal<>();
 
   public static List<String> during(Runnable work) {
-    SENT.get().clear();
-    work.run();
-    return SENT.get().stream()
+    List<String> sent = new ArrayList<>();
+    SENT.set(sent);
+    try {
+      work.run();
+    } finally {
+      SENT.remove();
+    }
+    return sent.stream()
         .map(sql -> sql.strip().toLowerCase(Locale.ROOT))
         .filter(sql -> sql.matches("(?s)(select|insert|update|delete)\\b.*"))
         .toList();
@@ -34,7 +39,10 @@ public class StatementRecorder implements QueryInterceptor {
   @Override
   @SuppressWarnings("TypeParameterUnusedInFormals") // the driver's signature
   public <T extends Resultset> @Nullable T preProcess(Supplier<String> sql, Query query) {
-    SENT.get().add(sql.get());
+    List<String> sent = SENT.get();
+    if (sent != null) {
+      sent.add(sql.get());
+    }
     return null;
   }
 

@@ -105,7 +105,7 @@ class SessionServiceTest {
 
   @Test
   void can_be_listed_and_ended_only_from_a_session_of_the_same_user(TestStore db) {
-    PersonId ann = new PersonId("ann-" + System.nanoTime());
+    PersonId ann = new PersonId("ann-" + db.here().value());
     Secret here = sessions(db).begin(ann, Optional.empty());
     advanceClock(Duration.ofMinutes(1));
     Secret secret = sessions(db).begin(ann, Optional.of("ticket"));

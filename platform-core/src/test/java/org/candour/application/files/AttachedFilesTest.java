@@ -285,9 +285,9 @@ class AttachedFilesTest {
   /** Generates the file with the PDF library, so that it is a valid PDF. */
   private static byte[] locked(String password) throws IOException {
     try (PDDocument pdf = new PDDocument()) {
-      for (int i = 0; i < 2_000; i++) { // so that its end falls in another chunk
+      for (int i = 0; i < 20; i++) { // so that its end falls in another chunk
         pdf.addPage(new PDPage());
-        pdf.getPage(i).setContents(new PDStream(pdf, new ByteArrayInputStream(pdf(400))));
+        pdf.getPage(i).setContents(new PDStream(pdf, new ByteArrayInputStream(pdf(40_000))));
       }
       pdf.protect(new StandardProtectionPolicy("owner", password, new AccessPermission()));
       ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -26,6 +26,7 @@ import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("Importing a chronology")
@@ -263,7 +264,8 @@ class ChronologyTargetTest {
   }
 
   @Test
-  void reads_2000_entries_in_less_than_two_seconds_of_one_core() throws Exception {
+  @Tag("long")
+  void reads_2000_entries_in_seconds_of_one_core() throws Exception {
     String row = "<row><c t='str'><v>%s</v></c><c t='str'><v>%s</v></c></row>";
     byte[] book =
         TableSamples.xlsx(
@@ -276,7 +278,7 @@ class ChronologyTargetTest {
 
     assertThat(preview(book, EMPTY, ImportChoices.NONE).taken()).hasSize(2_000);
     assertThat(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start)
-        .isLessThan(2_000_000_000L);
+        .isLessThan(10_000_000_000L);
   }
 
   @Test

@@ -24,6 +24,7 @@ import org.candour.application.subjectaccess.Selection.Scope;
 import org.candour.application.subjectaccess.SubjectAccessResults.Result;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,16 @@ class SubjectAccessTest {
 
   /** Zoë has her own case, and is a neighbour in another family's. One meeting discussed both. */
   private record Families(SearchScenario at, String own, String other, FileView report) {
+    private static @Nullable Families shared;
+
+    /** Returns one instance for the tests that neither change it nor read its access log. */
+    static Families shared(TestStore db) throws IOException {
+      if (shared == null) {
+        shared = on(db);
+      }
+      return shared;
+    }
+
     static Families on(TestStore db) throws IOException {
       SearchScenario at = SearchScenario.on(db);
       String own = at.refer("Zoë O’Brien", "She fell at Siân Reed's flat.");
@@ -98,7 +109,7 @@ class SubjectAccessTest {
 
   @Test
   void finds_the_person_in_cases_minutes_and_file_names(TestStore db) throws IOException {
-    Families families = Families.on(db);
+    Families families = Families.shared(db);
     List<Result> results = search(families.at(), families.at().manager(), 1).results().rows();
 
     assertThat(results)
@@ -147,7 +158,7 @@ class SubjectAccessTest {
   @Test
   void bundles_the_record_minutes_and_files_but_nothing_of_other_families(TestStore db)
       throws IOException {
-    Families families = Families.on(db);
+    Families families = Families.shared(db);
     Map<String, String> bundle = families.download(Set.of());
 
     assertThat(bundle.get("01-case-" + families.own() + ".docx"))
@@ -167,7 +178,7 @@ class SubjectAccessTest {
   @Test
   void redacts_all_generated_text_and_lists_the_attachments_it_leaves_out(TestStore db)
       throws IOException {
-    Families families = Families.on(db);
+    Families families = Families.shared(db);
     Map<String, String> copy = families.download(Set.of(), "Sian Reed");
 
     assertThat(copy.keySet()).hasSize(4).allMatch(name -> name.endsWith(".docx"));
@@ -180,7 +191,7 @@ class SubjectAccessTest {
 
   @Test
   void suggests_the_names_it_knows_except_the_requesters(TestStore db) throws IOException {
-    Families families = Families.on(db);
+    Families families = Families.shared(db);
     SearchScenario at = families.at();
     BundlePreview preview =
         at.casework()

@@ -114,6 +114,7 @@ class WorkspaceTest {
   }
 
   @Test
+  @Tag("long")
   void a_macro_does_not_run_although_it_does_when_opened_with_lax_settings() throws Exception {
     Path marker = folder.resolve("macro-ran");
     String filter = "OpenDocument Text Flat XML";

@@ -2,6 +2,7 @@ package org.candour.document.pdf;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.candour.document.pdf.PrintedFile.attached;
 import static org.candour.document.text.SampleFiles.SECRET;
 
@@ -13,7 +14,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
@@ -25,6 +25,7 @@ import org.candour.document.pdf.Booklet.UnprintableReason;
 import org.candour.document.text.SampleFiles;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -101,7 +102,7 @@ class AttachedDocumentTest {
 
     PrintedFile pack =
         PrintedFile.of(
-            converter("touch " + folder.resolve("started"), 30),
+            converter("touch '" + folder.resolve("started") + "'", 30),
             attached(word),
             attached(workbook(1, 100_000)),
             attached(workbook(200, 1)));
@@ -142,21 +143,21 @@ class AttachedDocumentTest {
   }
 
   @Test
+  @Tag("long")
   void a_converter_that_hangs_is_stopped_twice_and_then_not_started_again() throws Exception {
     Path log = folder.resolve("log");
     Part word = attached(SampleFiles.docx(SampleFiles.paragraph("Home visit")));
 
     PrintedFile pack =
         PrintedFile.of(
-            converter("sleep 60 & echo $! $HOME >> " + log + "; wait", 1), word, word, word);
+            converter("sleep 60 & echo $! $HOME >> '" + log + "'; wait", 1), word, word, word);
 
     assertThat(pack.places).allMatch(place -> place.remarks().contains(Remark.SIMPLIFIED));
     assertThat(Files.readAllLines(log)).hasSize(2);
     for (String line : Files.readAllLines(log)) {
       String[] childAndFolder = line.split(" ", 2);
       Optional<ProcessHandle> child = ProcessHandle.of(Long.parseLong(childAndFolder[0]));
-      TimeUnit.MILLISECONDS.sleep(50);
-      assertThat(child.flatMap(process -> process.info().command())).isEmpty();
+      await().until(() -> child.flatMap(process -> process.info().command()).isEmpty());
       assertThat(Path.of(childAndFolder[1])).doesNotExist();
     }
   }
@@ -183,6 +184,7 @@ class AttachedDocumentTest {
   }
 
   @Test
+  @Tag("long")
   void a_word_file_of_500_pages_is_printed_to_its_end() throws IOException {
     PrintedFile pack = PrintedFile.of(attached(SampleFiles.wordPages(500)));
 

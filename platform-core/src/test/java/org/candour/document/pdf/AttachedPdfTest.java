@@ -28,8 +28,14 @@ class AttachedPdfTest {
   /** Allows for scaling. A line of text that appears or disappears differs by more. */
   private static final double TOLERANCE = 14;
 
+  /** One each of covering, colouring, cropping and layers. Each takes a second to render. */
+  private static final List<String> SAMPLE =
+      List.of("a box drawn over it", "white on white", "a crop box", "a hidden layer");
+
   static Stream<String> waysToHide() {
-    return SampleFiles.pdfsThatHideText().keySet().stream().sorted();
+    return Boolean.getBoolean("candour.test.whole")
+        ? SampleFiles.pdfsThatHideText().keySet().stream().sorted()
+        : SAMPLE.stream();
   }
 
   @ParameterizedTest

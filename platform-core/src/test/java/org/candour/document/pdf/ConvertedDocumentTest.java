@@ -28,13 +28,23 @@ class ConvertedDocumentTest {
       Optional.of(new OfficeConverter(LibreOffice.program(), Duration.ofMinutes(3)));
 
   @Test
-  void each_format_is_printed_with_its_layout_and_without_what_it_hides() throws Exception {
+  void a_word_file_is_printed_with_its_layout_and_without_what_it_hides() throws IOException {
+    PrintedFile pack = PrintedFile.of(CONVERTER, attached(SampleFiles.wordReturn()));
+
+    assertThat(pack.place().pages()).isEqualTo(1);
+    assertThat(pack.text()).doesNotContain(SECRET);
+    assertThat(pack.place().remarks())
+        .containsExactlyInAnyOrder(Remark.TRACKED_CHANGES, Remark.COMMENTS);
+  }
+
+  @Test
+  @Tag("long")
+  void each_other_format_is_printed_with_its_layout_and_without_what_it_hides() throws Exception {
     byte[] doc = LibreOffice.save(SampleFiles.rtfReturn(), "rtf", "Rich Text Format", "doc");
 
     PrintedFile pack =
         PrintedFile.of(
             CONVERTER,
-            attached(SampleFiles.wordReturn()),
             attached(doc),
             attached(SampleFiles.odtReturn()),
             attached(SampleFiles.workbook(new XSSFWorkbook())),
@@ -44,18 +54,17 @@ class ConvertedDocumentTest {
 
     assertThat(pack.places).allSatisfy(place -> assertThat(place.pages()).isEqualTo(1));
     assertThat(pack.places).noneMatch(place -> place.remarks().contains(Remark.SIMPLIFIED));
-    for (Place place : pack.places.subList(2, pack.places.size())) {
+    for (Place place : pack.places.subList(1, pack.places.size())) {
       assertThat(pack.text(place)).contains("Home visit");
     }
     assertThat(pack.text()).doesNotContain(SECRET);
-    assertThat(pack.place().remarks())
-        .containsExactlyInAnyOrder(Remark.TRACKED_CHANGES, Remark.COMMENTS);
     assertThat(TextExtractor.extract(doc, "", TextExtractor.Limits.DEFAULT).plainText())
         .contains("Seen at school", "3 May\tHome visit")
         .doesNotContain(SECRET);
   }
 
   @Test
+  @Tag("long")
   void a_workbook_that_would_lose_rows_or_columns_on_paper_is_printed_as_a_table()
       throws IOException {
     PrintedFile pack =
@@ -81,6 +90,7 @@ class ConvertedDocumentTest {
   }
 
   @Test
+  @Tag("long")
   void a_word_file_of_500_pages_keeps_its_pages() throws IOException {
     PrintedFile pack = PrintedFile.of(CONVERTER, attached(SampleFiles.wordPages(500)));
 
@@ -90,6 +100,7 @@ class ConvertedDocumentTest {
   }
 
   @Test
+  @Tag("long")
   void a_shape_hides_text_with_the_converter_and_without_it() throws Exception {
     byte[] rtf = SampleFiles.rtfWithShape();
     PrintedFile converted = PrintedFile.of(CONVERTER, attached(rtf));

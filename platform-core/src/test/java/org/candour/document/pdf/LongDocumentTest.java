@@ -30,6 +30,7 @@ import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.Booklet.Printed;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A long document is printed in segments that join into one PDF")
@@ -111,6 +112,7 @@ class LongDocumentTest {
   }
 
   @Test
+  @Tag("long")
   void it_conforms_to_pdf_ua() throws IOException {
     assertThat(PdfChecker.findings(pdf)).isEmpty();
   }
@@ -140,6 +142,7 @@ class LongDocumentTest {
 
   /** Laid out in one piece, these rows need several times this heap. */
   @Test
+  @Tag("long")
   void fifteen_hundred_rows_are_printed_in_a_40_mb_heap() throws Exception {
     Process child =
         new ProcessBuilder(

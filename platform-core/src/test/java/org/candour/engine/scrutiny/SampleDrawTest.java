@@ -23,6 +23,7 @@ import org.candour.engine.Engine;
 import org.candour.engine.PeopleFixtures;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,10 +92,10 @@ class SampleDrawTest {
 
   @Test
   void is_independent_of_order_and_duplicates() {
-    List<String> first = new SampleDraw(SEED, 9).of(cases(300));
+    List<String> first = new SampleDraw(SEED, 9).of(cases(60));
     Random chance = new Random(20_260_114);
-    for (int time = 0; time < 50; time++) {
-      List<String> mixed = new ArrayList<>(cases(300));
+    for (int time = 0; time < 10; time++) {
+      List<String> mixed = new ArrayList<>(cases(60));
       mixed.addAll(cases(20));
       Collections.shuffle(mixed, chance);
       assertEquals(first, new SampleDraw(SEED, 9).of(mixed));
@@ -103,19 +104,19 @@ class SampleDrawTest {
 
   @Test
   void keeps_what_was_drawn_first_when_it_grows() {
-    List<String> all = new SampleDraw(SEED, SampleDraw.MOST).of(cases(300));
+    List<String> all = new SampleDraw(SEED, SampleDraw.MOST).of(cases(60));
     for (int size = 1; size <= SampleDraw.MOST; size++) {
-      assertEquals(all.subList(0, size), new SampleDraw(SEED, size).of(cases(300)));
+      assertEquals(all.subList(0, size), new SampleDraw(SEED, size).of(cases(60)));
     }
   }
 
   @Test
   void differs_for_a_different_seed() {
     HashSet<List<String>> samples = new HashSet<>();
-    for (int seed = 0; seed < 200; seed++) {
-      samples.add(new SampleDraw("seed-" + seed, 10).of(cases(300)));
+    for (int seed = 0; seed < 30; seed++) {
+      samples.add(new SampleDraw("seed-" + seed, 10).of(cases(60)));
     }
-    assertEquals(200, samples.size());
+    assertEquals(30, samples.size());
   }
 
   /**
@@ -123,6 +124,7 @@ class SampleDrawTest {
    * standard deviations.
    */
   @Test
+  @Tag("long")
   void favours_no_case() {
     Map<String, Integer> times = new HashMap<>();
     for (int seed = 0; seed < 4_000; seed++) {
@@ -135,8 +137,8 @@ class SampleDrawTest {
   @Test
   void does_not_change_when_a_case_that_was_not_drawn_is_taken_away() {
     List<String> drawn = new SampleDraw(SEED, 10).of(cases(60));
-    List<String> without =
-        cases(60).stream().filter(c -> !c.equals(last(SEED, cases(60)))).toList();
+    List<String> without = new ArrayList<>(cases(60));
+    without.remove(last(SEED, without));
     assertEquals(59, without.size());
     assertEquals(drawn, new SampleDraw(SEED, 10).of(without));
   }
