@@ -27,7 +27,8 @@ class ReleasedOpenApiSpecTest {
   private static final Set<String> TODAY = parts(OpenApiSpecFixture.read());
 
   static Stream<LocalDate> releases() {
-    return Stream.of(ApiVersionFallbacks.FIRST, LocalDate.of(2026, 12, 25));
+    return Stream.of(
+        ApiVersionFallbacks.FIRST, LocalDate.of(2026, 12, 25), LocalDate.of(2026, 12, 26));
   }
 
   @ParameterizedTest

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class MigrationsTest {
   private static final int FIRST = 39;
   private static final int FIRST_INVISIBLE = 42;
-  private static final int FIRST_UNRELEASED = 43;
+  private static final int FIRST_CLUSTER_SAFE = 43;
   private static final Pattern TRIGGER =
       Pattern.compile("(?i)\\bcreate\\s+trigger\\b[^;]*?\\bon\\s+(\\w+)");
   private static final Pattern WIDENS =
@@ -61,7 +61,7 @@ class MigrationsTest {
     for (Path file : migrationsFrom(1)) {
       String sql = Files.readString(file);
       Matcher trigger = TRIGGER.matcher(sql);
-      while (number(file) >= FIRST_UNRELEASED && trigger.find()) {
+      while (number(file) >= FIRST_CLUSTER_SAFE && trigger.find()) {
         assertFalse(
             hasForeignKey(history + sql.substring(0, trigger.start()), trigger.group(1)),
             file.getFileName() + ": add the foreign key after “" + trigger.group() + "”.");
