@@ -29,7 +29,7 @@ class ConcurrentRuleNumberingTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
   }
 
   @AfterAll

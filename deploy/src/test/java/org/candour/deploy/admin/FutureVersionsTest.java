@@ -47,7 +47,7 @@ class FutureVersionsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
   }
 
   @AfterAll

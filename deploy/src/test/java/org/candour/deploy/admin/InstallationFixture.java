@@ -17,28 +17,38 @@ import org.candour.application.files.FileStorageConfig;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.database.DatabaseLogin;
-import org.candour.deploy.database.EmbeddedDatabase;
+import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 import org.candour.persistence.CloseableStore;
-import org.candour.persistence.Schema;
 import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.proof.TreeHeadDirectory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Test fixture: a fresh installation without its application server, made up of a data directory, a
  * database and a store.
  */
-public record InstallationFixture(
-    DataDirectory home, EmbeddedDatabase database, CloseableStore store) implements AutoCloseable {
+public record InstallationFixture(DataDirectory home, TestDatabase database, CloseableStore store)
+    implements AutoCloseable {
   public static final YamlPolicyTexts TEXTS = new YamlPolicyTexts();
 
-  /** Copies a database that is already migrated, because creating one takes several seconds. */
+  /** Creates one without data on the database server that the tests share. */
+  public static InstallationFixture create() throws Exception {
+    return on(TestDatabase.migrated());
+  }
+
+  /** Starts one with its own database server, whose commits are durable. For benchmarks. */
   public static InstallationFixture start() throws Exception {
     DataDirectory home = newHome();
-    copy(EmptyDatabase.data(), home.folder("database").resolve("data"));
-    EmbeddedDatabase database = startMigrated(home);
+    return open(home, TestDatabase.onOwnServer(home).migrate());
+  }
+
+  /** Creates one on a migrated database, which it closes. */
+  public static InstallationFixture on(TestDatabase database) throws StartupException {
+    return open(newHome(), database);
+  }
+
+  private static InstallationFixture open(DataDirectory home, TestDatabase database) {
     DatabaseLogin runtime = database.runtime();
     return new InstallationFixture(
         home,
@@ -50,35 +60,12 @@ public record InstallationFixture(
     return DataDirectory.acquire(Path.of("target/test-homes", UUID.randomUUID().toString()));
   }
 
-  private static EmbeddedDatabase startMigrated(DataDirectory home) throws StartupException {
-    EmbeddedDatabase database = EmbeddedDatabase.start(Path.of("target/dist/mariadb"), home);
-    DatabaseLogin owner = database.owner();
-    DatabaseLogin runtime = database.runtime();
-    Schema.migrate(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
-    return database;
-  }
-
   /** Copies a directory with everything in it. */
   public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Files.copy(file, to.resolve(from.relativize(file)), StandardCopyOption.COPY_ATTRIBUTES);
       }
-    }
-  }
-
-  /** The files of a migrated database with no rows, created once for each process. */
-  private static final class EmptyDatabase {
-    private static @Nullable Path data;
-
-    static synchronized Path data() throws StartupException {
-      if (data == null) {
-        try (DataDirectory home = newHome()) {
-          startMigrated(home).close();
-          data = home.folder("database").resolve("data");
-        }
-      }
-      return data;
     }
   }
 
@@ -105,7 +92,7 @@ public record InstallationFixture(
     return file;
   }
 
-  Path heads() {
+  public Path heads() {
     return home.folder().resolve("heads");
   }
 

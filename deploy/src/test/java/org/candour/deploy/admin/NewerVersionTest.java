@@ -38,7 +38,7 @@ class NewerVersionTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
   }
 
   @AfterAll

@@ -61,7 +61,7 @@ class OperatorTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
     store = own.store();
   }
 

@@ -101,7 +101,7 @@ class OrdinaryBusinessTest {
 
   @BeforeAll
   static void open() throws Exception {
-    installation = InstallationFixture.start();
+    installation = InstallationFixture.create();
     InstantSource clock = () -> now;
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, clock);

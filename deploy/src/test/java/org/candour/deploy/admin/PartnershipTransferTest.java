@@ -65,8 +65,8 @@ class PartnershipTransferTest {
 
   @BeforeAll
   static void export() throws Exception {
-    from = InstallationFixture.start();
-    to = InstallationFixture.start();
+    from = InstallationFixture.create();
+    to = InstallationFixture.create();
     file = from.home().folder().resolve("kent.zip");
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(

@@ -45,7 +45,7 @@ class PolicyApprovalTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
   }
 
   @AfterAll

@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.candour.application.admin.TenantProvisioner;
 import org.candour.application.audittrail.RestoreRecovery;
@@ -49,13 +49,14 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.retention.RetainedRecordId;
 import org.candour.application.retention.RetentionView;
 import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.database.TestDatabase;
+import org.candour.deploy.launch.StandardOutput;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.persistence.AuditTrailCheckCommand;
-import org.candour.persistence.Schema;
 import org.candour.persistence.StartupCheck;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
@@ -96,8 +97,8 @@ class RestoredDatabaseTest {
 
   @BeforeAll
   static void back_up_and_go_on() throws Exception {
-    from = InstallationFixture.start();
-    to = InstallationFixture.start();
+    from = InstallationFixture.create();
+    to = InstallationFixture.on(TestDatabase.withoutTables().migrate());
     key = SigningKey.generate();
     Files.writeString(headsKey(from), key.pem());
     PartnershipProvisioner provisioner =
@@ -268,15 +269,10 @@ class RestoredDatabaseTest {
                 CommandOptions.now().withVersionTag(view.tag())));
   }
 
-  private static String outputOf(Callable<String> work) throws Exception {
-    ByteArrayOutputStream output = new ByteArrayOutputStream();
-    PrintStream before = System.out;
-    System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
-    try {
-      return work.call() + " " + output.toString(StandardCharsets.UTF_8);
-    } finally {
-      System.setOut(before);
-    }
+  private static String outputOf(Supplier<String> command) {
+    AtomicReference<String> exitCode = new AtomicReference<>();
+    String output = StandardOutput.of(() -> exitCode.set(command.get()));
+    return exitCode.get() + " " + output;
   }
 
   private static String backedUp(Path folder, Path keys) throws Exception {
@@ -319,9 +315,7 @@ class RestoredDatabaseTest {
   }
 
   private static void migrate() {
-    DatabaseLogin owner = to.database().owner();
-    DatabaseLogin runtime = to.database().runtime();
-    Schema.migrate(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
+    to.database().migrate();
   }
 
   private static RestoreRecovery firstStart() {

@@ -66,7 +66,7 @@ class SandboxTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));

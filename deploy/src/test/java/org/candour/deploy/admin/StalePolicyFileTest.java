@@ -35,7 +35,7 @@ class StalePolicyFileTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
   }
 
   @AfterAll

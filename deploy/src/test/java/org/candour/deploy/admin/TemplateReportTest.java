@@ -77,7 +77,7 @@ class TemplateReportTest {
 
   @BeforeAll
   static void start() throws Exception {
-    installation = InstallationFixture.start();
+    installation = InstallationFixture.create();
     casework = installation.at(NOW);
   }
 

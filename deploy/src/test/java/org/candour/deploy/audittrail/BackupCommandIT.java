@@ -18,20 +18,24 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.DatabaseClient;
 import org.candour.deploy.launch.DemoSignInClient;
+import org.candour.deploy.launch.JavaCommand;
+import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.RunningService;
+import org.candour.proof.TreeHeadDirectory;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the commands as an operator would, while the service is in use. */
 @Tag("long")
-@DisplayName("The commands that back up and restore")
+@DisplayName("The commands that back up, restore and verify")
 class BackupCommandIT {
   private static final String CASES = "/api/partnerships/mk-together/cases";
   private static final Pattern REFERENCE = Pattern.compile("MK-\\d{4}-\\d{4}");
@@ -56,18 +60,20 @@ class BackupCommandIT {
       ExecutorService people = Executors.newSingleThreadExecutor();
       Future<List<String>> work = people.submit(() -> referring(service.baseUrl(), token, enough));
       before = List.of(erased, refer(service.baseUrl(), token));
-      run(0, "Its audit trail was verified", List.of(), home, "backup", backup.toString());
+      run(home, "backup", backup.toString()).expect(0, "Its audit trail was verified");
       enough.set(true);
       assertFalse(work.get().isEmpty(), "people went on meanwhile");
       people.shutdown();
       a_full_disk_leaves_no_backup();
+      run(home, "verify").expect(2, "The audit trail was not verified. ");
+      an_exported_case_verifies(service.baseUrl(), token, erased);
       erase(service.baseUrl(), token, erased);
       later = refer(service.baseUrl(), token);
       awaitSigned();
     }
-    run(2, "never overwrites data", List.of(), home, "restore", backup.toString());
+    run(home, "restore", backup.toString()).expect(2, "never overwrites data");
     copy(home.resolve("heads"), other.resolve("heads"));
-    run(0, "Restored the backup of", List.of(), other, "restore", backup.toString());
+    run(other, "restore", backup.toString()).expect(0, "Restored the backup of");
     try (RunningService service = start(other)) {
       String token = token(service.baseUrl());
       for (String reference : before) {
@@ -79,7 +85,8 @@ class BackupCommandIT {
       assertTrue(get(service.baseUrl(), token, before.get(1) + "/journal").body().contains(SECRET));
       refer(service.baseUrl(), token);
     }
-    run(0, "The database was restored from a backup", List.of(), other, "verify", "mk-together");
+    run(other, "verify", "mk-together").expect(0, "The database was restored from a backup");
+    run(home, "verify").expect(0, "Partnership mk-together: intact.", "Partnership kent: intact.");
   }
 
   private static RunningService start(Path home) {
@@ -89,14 +96,31 @@ class BackupCommandIT {
 
   private void a_full_disk_leaves_no_backup() throws Exception {
     Path full = folder.resolve("full");
-    run(
-        2,
-        "No backup was made.",
-        List.of("sh", "-c", "ulimit -f 100; exec \"$@\"", "sh"),
-        home,
-        "backup",
-        full.toString());
+    List<String> command = JavaCommand.candour(home, List.of("backup", full.toString()));
+    // otherwise the JVM's perf data file is the first to exceed the size limit
+    command.add(1, "-XX:-UsePerfData");
+    command.addAll(0, List.of("sh", "-c", "ulimit -f 100; exec \"$@\"", "sh"));
+    CommandRun.of(new ProcessBuilder(command)).expect(2, "No backup was made.");
     assertFalse(Files.exists(full));
+  }
+
+  private void an_exported_case_verifies(URI address, String token, String reference)
+      throws Exception {
+    Path file = folder.resolve("case.zip");
+    HttpRequest export =
+        HttpRequest.newBuilder(address.resolve(CASES + "/" + reference + "/export"))
+            .header("Authorization", "Bearer " + token)
+            .build();
+    assertEquals(200, http.send(export, HttpResponse.BodyHandlers.ofFile(file)).statusCode());
+    run(home, "verify", file.toString()).expect(0, "The key is the one in the file.");
+    run(
+            home,
+            "verify",
+            "--keys",
+            home.resolve("heads/mk-together.keys").toString(),
+            file.toString())
+        .expect(0);
+    run(home, "verify", "no-such-file.zip").expect(2, "no-such-file.zip");
   }
 
   private String token(URI address) throws Exception {
@@ -149,11 +173,11 @@ class BackupCommandIT {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    HttpResponse<String> answer = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    if (answer.statusCode() == 429) { // referrals are rate-limited per user
-      Thread.sleep(1_000);
-      return post(address, token, path, json, headers);
-    }
+    HttpResponse<String> answer =
+        Polling.until(
+            "the rate limit allows the request",
+            () -> http.send(request.build(), HttpResponse.BodyHandlers.ofString()),
+            response -> response.statusCode() != 429);
     assertEquals(2, answer.statusCode() / 100, answer.body());
     return answer.body();
   }
@@ -168,12 +192,17 @@ class BackupCommandIT {
 
   /** Waits until the latest entry is covered by a signed tree head outside the database. */
   private void awaitSigned() throws Exception {
-    Path heads = home.resolve("heads/mk-together.heads");
-    long size = Files.size(heads);
-    for (int i = 0; i < 300 && Files.size(heads) == size; i++) {
-      Thread.sleep(100);
-    }
-    assertTrue(Files.readString(home.resolve("heads/mk-together.erased")).length() > 0);
+    long entries =
+        Long.parseLong(
+            new DatabaseClient(home)
+                .query(
+                    "select count(*) from candour.journal_entry where partnership = 'mk-together'"));
+    TreeHeadDirectory heads = new TreeHeadDirectory(home.resolve("heads"));
+    Polling.until(
+        "the latest entry is signed",
+        () -> heads.newest("mk-together").orElseThrow().head().entries() >= entries);
+    Polling.until(
+        "the erasure is logged", () -> Files.size(home.resolve("heads/mk-together.erased")) > 0);
   }
 
   private static void copy(Path from, Path to) throws IOException {
@@ -185,27 +214,7 @@ class BackupCommandIT {
     }
   }
 
-  private void run(int code, String words, List<String> by, Path home, String... arguments)
-      throws Exception {
-    List<String> command = new ArrayList<>(by);
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.add(
-        "-XX:-UsePerfData"); // otherwise the JVM's perf data file is the first to exceed the size
-    // limit
-    command.add("-Dcandour.home=" + home);
-    command.add("-jar");
-    command.add(Path.of(System.getProperty("candour.test.dist"), "candour.jar").toString());
-    command.addAll(List.of(arguments));
-    Path output = folder.resolve("said.txt");
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    assertTrue(process.waitFor(10, TimeUnit.MINUTES), "it hangs");
-    String printed = Files.readString(output);
-    assertEquals(code, process.exitValue(), printed);
-    assertTrue(printed.contains(words), printed);
-    assertFalse(printed.contains("\tat "), printed);
+  private static CommandRun run(Path home, String... arguments) throws Exception {
+    return CommandRun.of(home, Map.of(), arguments);
   }
 }

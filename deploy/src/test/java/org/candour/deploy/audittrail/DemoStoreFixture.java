@@ -3,14 +3,11 @@ package org.candour.deploy.audittrail;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,17 +24,16 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.config.published.YamlPolicyTexts;
-import org.candour.deploy.admin.PartnershipProvisioner;
-import org.candour.deploy.demo.DemoSeeder;
-import org.candour.deploy.demo.NoOpFilesAndPacks;
+import org.candour.application.store.Store;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.database.DatabaseLogin;
+import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
-import org.candour.persistence.StandaloneStoreFactory;
+import org.candour.persistence.Schema;
 import org.candour.proof.ExportVerifier;
 import org.candour.proof.SigningKey;
 import org.candour.proof.TreeHeadDirectory;
@@ -48,42 +44,32 @@ import org.candour.proof.VerificationReport;
  * cases.
  */
 record DemoStoreFixture(
-    CloseableStore store,
+    InstallationFixture installation,
     Casework casework,
     TreeHeadSigner heads,
     CaseExportService exports,
     TreeHeadDirectory folder)
     implements AutoCloseable {
 
-  static DemoStoreFixture create() throws IOException {
-    InstantSource clock = InstantSource.system();
-    YamlPolicyTexts texts = new YamlPolicyTexts();
-    ReferenceDataCache cache = new ReferenceDataCache(texts);
-    CloseableStore store =
-        StandaloneStoreFactory.open(
-            setting("jdbc.url"), setting("jdbc.user"), setting("jdbc.password"), 2);
-    Casework casework = new Casework(store, cache, clock);
-    new DemoSeeder(
-            null,
-            new PartnershipProvisioner(store, texts, clock),
-            casework,
-            new NoOpFilesAndPacks(),
-            clock)
-        .open();
-    TreeHeadDirectory folder = new TreeHeadDirectory(Path.of(setting("heads.folder")));
-    SigningKey key = SigningKey.ofPem(Files.readString(Path.of(setting("heads.key"))));
-    TreeHeadSigner heads = new TreeHeadSigner(store, key, folder, clock);
+  static DemoStoreFixture on(DemoFixture demo) {
+    Store store = demo.installation.store();
+    TreeHeadDirectory folder = new TreeHeadDirectory(demo.installation.heads());
+    TreeHeadSigner heads = new TreeHeadSigner(store, SigningKey.generate(), folder, demo.clock);
     return new DemoStoreFixture(
-        store, casework, heads, new CaseExportService(store, cache, clock, heads), folder);
+        demo.installation,
+        demo.casework,
+        heads,
+        new CaseExportService(store, demo.cache, demo.clock, heads),
+        folder);
+  }
+
+  CloseableStore store() {
+    return installation.store();
   }
 
   @Override
   public void close() {
-    store.close();
-  }
-
-  private static String setting(String name) {
-    return System.getProperty("candour." + name);
+    installation.close();
   }
 
   VerificationReport check(CaseExportService.Download file, PartnershipId partnership)
@@ -107,17 +93,18 @@ record DemoStoreFixture(
     return heads.partnerships().stream()
         .flatMap(
             partnership ->
-                store.inTransaction(tx -> tx.appointments().people(partnership)).stream()
+                store().inTransaction(tx -> tx.appointments().people(partnership)).stream()
                     .map(row -> new TenantUser(partnership, row.person())));
   }
 
   String verified(String partnerships) {
+    DatabaseLogin runtime = installation.database().runtime();
     return AuditTrailCheckCommand.run(
-        setting("jdbc.url"),
-        setting("jdbc.user"),
-        setting("jdbc.password"),
+        runtime.url(),
+        runtime.user(),
+        runtime.password(),
         partnerships,
-        setting("heads.folder"));
+        installation.heads().toString());
   }
 
   /** Refers a case in which this name appears twice. */
@@ -168,8 +155,11 @@ record DemoStoreFixture(
   }
 
   Connection connect() throws SQLException {
+    DatabaseLogin runtime = installation.database().runtime();
     return DriverManager.getConnection(
-        setting("jdbc.url"), setting("jdbc.user"), setting("jdbc.password"));
+        Schema.address(runtime.url(), runtime.user(), runtime.password()),
+        runtime.user(),
+        runtime.password());
   }
 
   /**
@@ -189,18 +179,18 @@ record DemoStoreFixture(
       }
     }
     List<String> found = new ArrayList<>();
-    for (String column : columns) {
-      String[] names = column.split(" ", -1);
-      if (count(
-              "select count(*) from "
-                  + names[0]
-                  + " where instr(cast("
-                  + names[1]
-                  + " as binary), '"
-                  + name
-                  + "') > 0")
-          > 0) {
-        found.add(column);
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      for (String column : columns) {
+        String[] names = column.split(" ", -1);
+        try (ResultSet rows =
+            statement.executeQuery(
+                "select 1 from %s where instr(cast(%s as binary), '%s') > 0 limit 1"
+                    .formatted(names[0], names[1], name))) {
+          if (rows.next()) {
+            found.add(column);
+          }
+        }
       }
     }
     return found;

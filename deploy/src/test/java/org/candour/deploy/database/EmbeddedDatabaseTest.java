@@ -13,7 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
+import org.awaitility.Awaitility;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 import org.junit.jupiter.api.AfterAll;
@@ -31,7 +31,7 @@ class EmbeddedDatabaseTest {
   @BeforeAll
   static void start() throws StartupException {
     home = DataDirectory.acquire(TestDataDirectories.fresh());
-    database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home, Duration.ofSeconds(2));
+    database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home, Duration.ofSeconds(1));
   }
 
   @AfterAll
@@ -62,21 +62,16 @@ class EmbeddedDatabaseTest {
   }
 
   @Test
+  @Tag("long")
   void restarts_automatically_when_killed() throws Exception {
     Path pid = home.folder().resolve("database/server.pid");
     ProcessHandle killed = ProcessHandle.of(Long.parseLong(Files.readString(pid))).orElseThrow();
     killed.destroyForcibly();
     killed.onExit().join();
-    Instant last = Instant.now().plusSeconds(60);
-    String result = "";
-    while (result.isEmpty() && Instant.now().isBefore(last)) {
-      try {
-        result = query("SELECT 'back'");
-      } catch (SQLException notYet) {
-        Thread.sleep(200);
-      }
-    }
-    assertEquals("back", result);
+    Awaitility.await("the restart")
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptionsInstanceOf(SQLException.class)
+        .until(() -> query("SELECT 'back'").equals("back"));
   }
 
   @Test

@@ -15,6 +15,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
+import org.candour.deploy.launch.JavaCommand;
 import org.candour.deploy.settings.DataDirectory;
 import org.candour.deploy.settings.StartupException;
 import org.junit.jupiter.api.DisplayName;
@@ -27,6 +29,7 @@ class KilledProcessTest {
   private final Path folder = TestDataDirectories.fresh();
 
   @Test
+  @Tag("long")
   void the_next_start_stops_the_server_that_was_left_and_finds_the_data() throws Exception {
     ProcessHandle left = startWriteAndKill();
     assertTrue(left.isAlive(), "the killed process cannot have stopped its server");
@@ -49,6 +52,7 @@ class KilledProcessTest {
   }
 
   @Test
+  @Tag("long")
   void a_half_made_data_folder_is_made_again() throws Exception {
     Files.createDirectories(folder.resolve("database/data-being-made"));
     Files.writeString(folder.resolve("database/data-being-made/ibdata1"), "half");
@@ -60,15 +64,15 @@ class KilledProcessTest {
   }
 
   private ProcessHandle startWriteAndKill() throws IOException, SQLException, InterruptedException {
+    List<String> command = JavaCommand.start();
+    command.addAll(
+        List.of(
+            "-cp",
+            System.getProperty("java.class.path"),
+            LongRunningDatabaseMain.class.getName(),
+            folder.toString()));
     Process killed =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                LongRunningDatabaseMain.class.getName(),
-                folder.toString())
-            .redirectError(ProcessBuilder.Redirect.INHERIT)
-            .start();
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     try (BufferedReader output = killed.inputReader()) {
       write(output.readLine(), output.readLine());
       return ProcessHandle.of(

@@ -15,6 +15,6 @@ final class LongRunningDatabaseMain {
             TestDataDirectories.PROGRAMS, DataDirectory.acquire(Path.of(arguments[0])));
     System.out.println(database.owner().url());
     System.out.println(database.owner().password());
-    Thread.sleep(Long.MAX_VALUE);
+    Thread.currentThread().join();
   }
 }

@@ -91,8 +91,7 @@ class AgencyMergerTest {
 
   @Test
   void theSuccessorSendsTheReturnThatTheFormerAgencyOwed() throws Exception {
-    try (ReportingFixture fixture = new ReportingFixture()) {
-      fixture.addDemoCases("mk-together");
+    try (ReportingFixture fixture = new ReportingFixture("mk-together")) {
       Casework casework = fixture.casework;
       String reference =
           casework.lists().owedBy(AUTHOR, Set.of("agency:cnwl")).stream()

@@ -41,9 +41,8 @@ class BoardOverviewTest {
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = new ReportingFixture();
+    fixture = new ReportingFixture("mk-together", "kent", "stockport");
     overviews = fixture.casework.boardOverview();
-    fixture.addDemoCases("mk-together");
   }
 
   @AfterAll
@@ -185,9 +184,8 @@ class BoardOverviewTest {
 
   @Test
   void measures_a_decision_against_the_next_meeting_only_if_its_date_is_known() throws Exception {
-    try (ReportingFixture own = new ReportingFixture()) {
+    try (ReportingFixture own = new ReportingFixture("stockport")) {
       TenantUser unit = user("stockport", "ben-yardley");
-      own.addDemoCases("stockport");
       own.importReviews(unit, 1, firstType(unit), "malr", LocalDate.of(2026, 4, 7));
       List<ReviewLog.Entry> entries =
           own.casework.boardOverview().log(unit, Optional.empty()).orElseThrow().entries();

@@ -7,20 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.actions.ActionView;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
-import org.candour.application.files.FileKeys;
-import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.FileView;
 import org.candour.application.letters.LetterKind;
 import org.candour.application.minutes.MinutesView;
@@ -28,18 +23,14 @@ import org.candour.application.packs.PackListView;
 import org.candour.application.packs.PackPdfGenerator;
 import org.candour.application.packs.PackService;
 import org.candour.application.packs.PackTarget;
-import org.candour.application.packs.PackWorkTrigger;
 import org.candour.application.publication.PublicPageService;
 import org.candour.application.publication.PublicationService;
 import org.candour.application.publication.ReleaseView;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.QueryRunner;
-import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.returns.ReturnLocator;
 import org.candour.application.subjectaccess.PersonQuery;
 import org.candour.application.summary.ReviewSummaryQuery;
-import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.document.pdf.FrontSection;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -48,7 +39,6 @@ import org.candour.engine.progress.FirstLimit;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ReviewSummary;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -61,16 +51,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("database")
 @DisplayName("A first-time user of the demo")
 class DemoContentTest {
-  private static final Instant WEDNESDAY = Instant.parse("2026-06-10T09:00:00Z");
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser MANAGER = who("grace-adeyemi");
   private static final String REVIEW = "review-1";
   private static final String ASKED = "agency-information";
 
-  private static final AtomicLong MILLIS = new AtomicLong();
-  private static final InstantSource CLOCK = () -> WEDNESDAY.plusMillis(MILLIS.getAndIncrement());
-
-  private static InstallationFixture own;
+  private static DemoFixture demo;
   private static Casework casework;
   private static QueryRunner queries;
   private static AttachmentService attachments;
@@ -82,30 +68,18 @@ class DemoContentTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    PackWorkTrigger trigger = new PackWorkTrigger();
-    casework = new Casework(own.store(), cache, CLOCK);
-    attachments = new AttachmentService(own.store(), cache, CLOCK, storage);
-    packs = new PackService(own.store(), cache, CLOCK, storage, trigger);
-    publications = new PublicationService(own.store(), cache, CLOCK, storage);
-    publicPage = new PublicPageService(own.store(), cache, CLOCK, storage);
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
-    DemoSeeder seeder =
-        new DemoSeeder(
-            null,
-            provisioner,
-            casework,
-            new DemoDocumentGenerator(attachments, packs, publications, publicPage),
-            CLOCK);
-    assertEquals(List.of(), seeder.open());
-    new DemoHistory(provisioner, casework, seeder).seed();
-    assertEquals(List.of(), seeder.addLearning());
-    queries = new QueryRunner(own.store(), cache, CLOCK);
-    generator = new PackPdfGenerator(own.store(), cache, CLOCK, storage, trigger);
+    demo = DemoFixture.copyOfAll();
+    casework = demo.casework;
+    attachments = demo.attachments;
+    packs = demo.packs;
+    publications = demo.publications;
+    publicPage = demo.publicPage;
+    new DemoHistory(demo.provisioner, casework, demo.seeder).seed();
+    assertEquals(List.of(), demo.seeder.addLearning());
+    queries = new QueryRunner(demo.installation.store(), demo.cache, demo.clock);
+    generator =
+        new PackPdfGenerator(
+            demo.installation.store(), demo.cache, demo.clock, demo.storage, demo.packTrigger);
     generator.run("node", true);
     theCase = reference("Kayla Brennan");
   }
@@ -179,7 +153,7 @@ class DemoContentTest {
 
   @AfterAll
   static void stop() {
-    own.close();
+    demo.close();
   }
 
   private static TenantUser who(String person) {
@@ -242,7 +216,7 @@ class DemoContentTest {
   void has_the_pack_of_the_next_meeting() {
     ListRows.MeetingRow next =
         casework.lists().meetings(MANAGER).stream()
-            .filter(meeting -> meeting.startsAt().start().isAfter(CLOCK.instant()))
+            .filter(meeting -> meeting.startsAt().start().isAfter(demo.clock.instant()))
             .findFirst()
             .orElseThrow();
     PackListView all =
@@ -263,7 +237,9 @@ class DemoContentTest {
         1,
         actions.stream()
             .filter(actionView -> !actionView.isDone())
-            .filter(actionView -> actionView.action().by().isBefore(LondonTime.dayOf(WEDNESDAY)))
+            .filter(
+                actionView ->
+                    actionView.action().by().isBefore(LondonTime.dayOf(DemoFixture.START)))
             .count());
   }
 

@@ -6,12 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.Casework;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.CommentCommand;
@@ -22,14 +19,7 @@ import org.candour.application.documents.DocumentView;
 import org.candour.application.documents.DocumentsView;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
-import org.candour.application.files.FileKeys;
-import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.IncomingFile;
-import org.candour.application.packs.PackService;
-import org.candour.application.packs.PackWorkTrigger;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.document.pdf.Passage;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.ReviewStepKey;
@@ -38,7 +28,6 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.documents.CommentTask;
 import org.candour.engine.documents.Comments;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -47,9 +36,6 @@ import org.junit.jupiter.api.Test;
 /** Takes the demo's drafts through comment, as the people concerned. */
 @Tag("database")
 class DemoDraftsTest {
-  private static final Instant WEDNESDAY = Instant.parse("2026-06-10T09:00:00Z");
-  private static final AtomicLong MILLIS = new AtomicLong();
-  private static final InstantSource CLOCK = () -> WEDNESDAY.plusMillis(MILLIS.getAndIncrement());
   private static final String REVIEW = "review-1";
   private static final String REPORT = "review-report";
   private static final LocalDate CLOSES = LocalDate.of(2026, 6, 30);
@@ -57,36 +43,20 @@ class DemoDraftsTest {
   private static final TenantUser REVIEWER = who("celia-norris");
   private static final TenantUser MEMBER = who("jo-stanton");
 
-  private static InstallationFixture installation;
+  private static DemoFixture demo;
   private static Casework casework;
   private static AttachmentService attachments;
 
   @BeforeAll
   static void start() throws Exception {
-    installation = InstallationFixture.start();
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(installation.store(), cache, CLOCK);
-    attachments = new AttachmentService(installation.store(), cache, CLOCK, storage);
-    PackService packs =
-        new PackService(installation.store(), cache, CLOCK, storage, new PackWorkTrigger());
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, CLOCK);
-    assertThat(
-            new DemoSeeder(
-                    null,
-                    provisioner,
-                    casework,
-                    new DemoDocumentGenerator(attachments, packs),
-                    CLOCK)
-                .open())
-        .isEmpty();
+    demo = DemoFixture.copyOf("dudley");
+    casework = demo.casework;
+    attachments = demo.attachments;
   }
 
   @AfterAll
   static void stop() {
-    installation.close();
+    demo.close();
   }
 
   private static TenantUser who(String person) {

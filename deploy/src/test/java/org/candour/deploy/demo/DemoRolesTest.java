@@ -3,24 +3,14 @@ package org.candour.deploy.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.command.TenantUser;
-import org.candour.application.files.AttachmentService;
-import org.candour.application.files.FileKeys;
-import org.candour.application.files.FileStorageConfig;
-import org.candour.application.packs.PackService;
-import org.candour.application.packs.PackWorkTrigger;
-import org.candour.application.request.ReferenceDataCache;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.DemoSignIns;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,25 +58,9 @@ class DemoRolesTest {
         "2028-02-29T08:00:00Z"
       })
   void every_role_has_work_waiting(Instant start) throws Exception {
-    AtomicLong millis = new AtomicLong();
-    InstantSource clock = () -> start.plusMillis(millis.getAndIncrement());
-    try (InstallationFixture installation = InstallationFixture.start()) {
-      ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-      FileStorageConfig storage =
-          FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-      Casework casework = new Casework(installation.store(), cache, clock);
-      DemoDocuments documents =
-          new DemoDocumentGenerator(
-              new AttachmentService(installation.store(), cache, clock, storage),
-              new PackService(installation.store(), cache, clock, storage, new PackWorkTrigger()));
-      PartnershipProvisioner provisioner =
-          new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, clock);
-
-      List<String> stoppedEarly =
-          new DemoSeeder(null, provisioner, casework, documents, clock).open();
-
-      assertThat(stoppedEarly).isEmpty();
-      assertWorkIsWaiting(casework);
+    try (DemoFixture demo = new DemoFixture(InstallationFixture.create(), start)) {
+      assertThat(demo.seeder.open()).as("scripts that stopped early").isEmpty();
+      assertWorkIsWaiting(demo.casework);
     }
   }
 }

@@ -55,7 +55,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 public final class LearningFixture implements AutoCloseable {
   public static final String REVIEW = "review-1";
 
-  public final InstallationFixture installation = InstallationFixture.start();
+  public final InstallationFixture installation = InstallationFixture.create();
   public final Casework casework;
   public final PublicationService publications;
   public final PublicPageService publicPage;

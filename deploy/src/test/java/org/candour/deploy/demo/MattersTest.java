@@ -2,15 +2,13 @@ package org.candour.deploy.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.time.InstantSource;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
@@ -26,19 +24,11 @@ import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.ScheduleCommand;
 import org.candour.application.command.TenantUser;
-import org.candour.application.files.AttachmentService;
-import org.candour.application.files.FileKeys;
-import org.candour.application.files.FileStorageConfig;
 import org.candour.application.journal.ProgressProjector;
 import org.candour.application.matters.MatterView;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.packs.PackService;
-import org.candour.application.packs.PackWorkTrigger;
-import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.progress.OpenTaskRow;
 import org.candour.application.worklist.ChangeCursor;
-import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.criteria.Value;
@@ -51,7 +41,6 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.MatterAnswers;
-import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -61,9 +50,6 @@ import org.junit.jupiter.api.Test;
 @Tag("database")
 @DisplayName("Matters, in the demo partnerships")
 class MattersTest {
-  private static final Instant WEDNESDAY = Instant.parse("2026-06-10T09:00:00Z");
-  private static final AtomicLong MILLIS = new AtomicLong();
-  private static final InstantSource CLOCK = () -> WEDNESDAY.plusMillis(MILLIS.getAndIncrement());
   private static final TenantUser MANAGER = mk("grace-adeyemi");
   private static final TenantUser CHAIR = mk("fiona-garrick");
   private static final TenantUser DUDLEY =
@@ -72,28 +58,18 @@ class MattersTest {
   private static final String REVIEW = "review-1";
   private static final CommandOptions NOW = CommandOptions.now();
 
-  private static InstallationFixture own;
+  private static DemoFixture demo;
   private static Casework casework;
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
-    casework = new Casework(own.store(), new ReferenceDataCache(InstallationFixture.TEXTS), CLOCK);
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(own.store(), InstallationFixture.TEXTS, CLOCK);
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    DemoDocuments documents =
-        new DemoDocumentGenerator(
-            new AttachmentService(own.store(), cache, CLOCK, storage),
-            new PackService(own.store(), cache, CLOCK, storage, new PackWorkTrigger()));
-    assertThat(new DemoSeeder(null, provisioner, casework, documents, CLOCK).open()).isEmpty();
+    demo = DemoFixture.copyOf("dudley", "mk-together");
+    casework = demo.casework;
   }
 
   @AfterAll
   static void stop() {
-    own.close();
+    demo.close();
   }
 
   @Test
@@ -279,12 +255,12 @@ class MattersTest {
                 .call(
                     MANAGER,
                     "delivery",
-                    new AtInstant(CLOCK.instant().plusSeconds(1)),
+                    new AtInstant(demo.clock.instant().plusSeconds(1)),
                     MeetingMode.IN_ROOM,
                     NOW))
             .status()
             .meeting();
-    MILLIS.addAndGet(2_000);
+    demo.advance(Duration.ofSeconds(2));
     MeetingView held = null;
     for (String member : List.of("leon-baptiste", "amara-quinn", "dev-sandhu")) {
       held =
@@ -347,7 +323,7 @@ class MattersTest {
         .singleElement()
         .extracting(OpenTaskRow::waitingSince)
         .isEqualTo(noMajority)
-        .isNotEqualTo(LondonTime.dayOf(WEDNESDAY));
+        .isNotEqualTo(LondonTime.dayOf(DemoFixture.START));
   }
 
   @Test
@@ -361,7 +337,7 @@ class MattersTest {
                 .call(
                     DUDLEY,
                     new NewMeetingCommand.CallMeeting(
-                        "sar-panel", new AtInstant(CLOCK.instant()), MeetingMode.IN_ROOM),
+                        "sar-panel", new AtInstant(demo.clock.instant()), MeetingMode.IN_ROOM),
                     new AgendaCommand.ListItem(review, REVIEW, "panel-meets"),
                     NOW));
     assertThat(panelMeetings(review)).isZero();

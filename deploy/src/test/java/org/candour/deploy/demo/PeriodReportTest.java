@@ -80,10 +80,9 @@ class PeriodReportTest {
 
   @BeforeAll
   static void start() throws Exception {
-    fixture = new ReportingFixture();
+    fixture = new ReportingFixture("mk-together", "dudley", "kent", "stockport");
     casework = fixture.casework;
     reports = casework.periodReports();
-    fixture.addDemoCases("mk-together");
   }
 
   @AfterAll

@@ -1,83 +1,54 @@
 package org.candour.deploy.demo;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.Casework;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentService;
-import org.candour.application.files.FileKeys;
-import org.candour.application.files.FileStorageConfig;
-import org.candour.application.packs.PackService;
-import org.candour.application.packs.PackWorkTrigger;
 import org.candour.application.publication.PublicPageService;
 import org.candour.application.publication.PublicationService;
 import org.candour.application.request.Caller;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.store.Store;
 import org.candour.application.store.history.HistoryRepository;
 import org.candour.application.store.history.PastItem;
 import org.candour.application.store.history.PastReview;
 import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.summary.ActionSummary;
-import org.candour.proof.ByteString;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.TemplateRenderer;
 
-/** Test fixture: the bundled partnerships with their demo people, and a way to give them a past. */
+/** Test fixture: bundled partnerships with their demo people, and a way to give them a past. */
 final class ReportingFixture implements AutoCloseable {
 
   static final LocalDate TODAY = LocalDate.of(2026, 6, 10);
 
-  final InstallationFixture installation = InstallationFixture.start();
+  final InstallationFixture installation;
   final Casework casework;
   final AttachmentService attachments;
   final PublicationService publications;
   final PublicPageService publicPage;
 
-  private final AtomicLong millis = new AtomicLong();
-  private final InstantSource clock =
-      () -> Instant.parse("2026-06-10T09:00:00Z").plusMillis(millis.getAndIncrement());
   private final TemplateRenderer templates = new TemplateRenderer();
-  private final DemoSeeder seeder;
+  private final DemoFixture demo;
   private int imported;
 
-  ReportingFixture() throws Exception {
-    Store store = installation.store();
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(store, cache, clock);
-    attachments = new AttachmentService(store, cache, clock, storage);
-    publications = new PublicationService(store, cache, clock, storage);
-    publicPage = new PublicPageService(store, cache, clock, storage);
-    PartnershipProvisioner provisioner =
-        new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock);
-    seeder =
-        new DemoSeeder(
-            null,
-            provisioner,
-            casework,
-            new DemoDocumentGenerator(
-                attachments, new PackService(store, cache, clock, storage, new PackWorkTrigger())),
-            clock);
-    for (PartnershipId partnership : provisioner.bundled()) {
-      provisioner.open(partnership);
-      seeder.addPeople(partnership);
-    }
+  /** Opens one partnership with its demo cases, and others with their people only. */
+  ReportingFixture(String withCases, String... withPeople) throws Exception {
+    demo = DemoFixture.copyOf(withCases);
+    installation = demo.installation;
+    casework = demo.casework;
+    attachments = demo.attachments;
+    publications = demo.publications;
+    publicPage = demo.publicPage;
+    DemoPeopleFixture.open(installation, casework, demo.clock, withPeople);
   }
 
   static TenantUser user(String partnership, String person) {
@@ -85,11 +56,7 @@ final class ReportingFixture implements AutoCloseable {
   }
 
   void advance(Duration time) {
-    millis.addAndGet(time.toMillis());
-  }
-
-  void addDemoCases(String partnership) {
-    assertThat(seeder.runScripts(new PartnershipId(partnership))).isEmpty();
+    demo.advance(time);
   }
 
   /**

@@ -87,7 +87,7 @@ class ReviewerAppointmentTest {
 
   @BeforeAll
   static void start() throws Exception {
-    installation = InstallationFixture.start();
+    installation = InstallationFixture.create();
     ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
     FileStorageConfig storage =
         FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));

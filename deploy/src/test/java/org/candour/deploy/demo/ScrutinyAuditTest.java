@@ -4,14 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.DemoScriptRunner.requireSuccess;
 
 import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
@@ -38,25 +35,16 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.disclosure.Count;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.AttachmentTarget;
-import org.candour.application.files.FileKeys;
-import org.candour.application.files.FileStorageConfig;
 import org.candour.application.files.FileView;
 import org.candour.application.outcomes.PartnershipFigures;
 import org.candour.application.outcomes.Years;
-import org.candour.application.packs.PackService;
-import org.candour.application.packs.PackWorkTrigger;
 import org.candour.application.people.PartnershipJournal;
-import org.candour.application.publication.PublicPageService;
-import org.candour.application.publication.PublicationService;
-import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.scrutinyaudit.AuditView;
 import org.candour.application.scrutinyaudit.AuditView.CaseState;
 import org.candour.application.scrutinyaudit.ScrutinyAuditService;
 import org.candour.application.scrutinyaudit.Section;
 import org.candour.application.scrutinyaudit.Worksheet;
 import org.candour.application.scrutinyaudit.Workspace;
-import org.candour.deploy.admin.InstallationFixture;
-import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
@@ -73,26 +61,18 @@ import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.scrutiny.AuditedDecision;
 import org.candour.engine.scrutiny.SamplingFrame;
-import org.candour.proof.ByteString;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/** Uses the demo's cases. The tests on one partnership follow its audits in order. */
+/** Each test has its own copy of the demo's cases and audits. */
 @Tag("database")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @DisplayName("A scrutineer's audit")
 class ScrutinyAuditTest {
 
-  private static final Instant START = Instant.parse("2026-06-10T09:00:00Z");
-  private static final LocalDate TODAY = LondonTime.dayOf(START);
-  private static final AtomicLong MILLIS = new AtomicLong();
-  private static final InstantSource CLOCK = () -> START.plusMillis(MILLIS.getAndIncrement());
+  private static final LocalDate TODAY = LondonTime.dayOf(DemoFixture.START);
   private static final SamplingFrame RECENT =
       new SamplingFrame(TODAY.minusYears(3), TODAY, Optional.empty());
   private static final TenantUser IMRAN = user("mk-together", "imran-qureshi");
@@ -100,56 +80,39 @@ class ScrutinyAuditTest {
   private static final TenantUser IMRAN_IN_KENT = user("kent", "imran-qureshi");
   private static final TenantUser DIANE = user("kent", "diane-whitlock");
 
-  private static InstallationFixture installation;
-  private static Casework casework;
-  private static AttachmentService attachments;
-  private static ScrutinyAuditService audits;
+  private DemoFixture demo;
+  private Casework casework;
+  private AttachmentService attachments;
+  private ScrutinyAuditService audits;
 
-  @BeforeAll
-  static void seed() throws Exception {
-    installation = InstallationFixture.start();
-    ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-    FileStorageConfig storage =
-        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(installation.store(), cache, CLOCK, storage);
-    attachments = new AttachmentService(installation.store(), cache, CLOCK, storage);
-    DemoDocuments documents =
-        new DemoDocumentGenerator(
-            attachments,
-            new PackService(installation.store(), cache, CLOCK, storage, new PackWorkTrigger()),
-            new PublicationService(installation.store(), cache, CLOCK, storage),
-            new PublicPageService(installation.store(), cache, CLOCK, storage));
-    new DemoSeeder(
-            null,
-            new PartnershipProvisioner(installation.store(), InstallationFixture.TEXTS, CLOCK),
-            casework,
-            documents,
-            CLOCK)
-        .open();
+  @BeforeEach
+  void start() throws Exception {
+    demo = DemoFixture.copyOfAll();
+    casework = demo.casework;
+    attachments = demo.attachments;
     new DemoScrutiny(casework).seed();
     audits = casework.scrutinyAudits();
   }
 
-  @AfterAll
-  static void stop() {
-    installation.close();
+  @AfterEach
+  void stop() {
+    demo.close();
   }
 
   private static TenantUser user(String partnership, String person) {
     return new TenantUser(new PartnershipId(partnership), new PersonId(person));
   }
 
-  private static String begin(TenantUser user, String type) {
+  private String begin(TenantUser user, String type) {
     return requireSuccess(audits.begin(user, new BeginScrutinyAudit(type), CommandOptions.now()))
         .reference();
   }
 
-  private static Outcome<AuditView> attempt(
-      TenantUser user, String audit, ScrutinyAuditCommand command) {
+  private Outcome<AuditView> attempt(TenantUser user, String audit, ScrutinyAuditCommand command) {
     return audits.execute(user, audit, command, CommandOptions.now());
   }
 
-  private static AuditView.Work work(TenantUser user, String audit, ScrutinyAuditCommand command) {
+  private AuditView.Work work(TenantUser user, String audit, ScrutinyAuditCommand command) {
     return requireSuccess(attempt(user, audit, command)).work().orElseThrow();
   }
 
@@ -158,7 +121,7 @@ class ScrutinyAuditTest {
     return ((Outcome.Refused<?>) outcome).reasons().get(0).says();
   }
 
-  private static void complete(TenantUser user, String audit, int position) {
+  private void complete(TenantUser user, String audit, int position) {
     Map<String, Value> answers = new HashMap<>();
     for (PathwayQuestion question :
         audits.worksheet(user, audit, position).orElseThrow().questions()) {
@@ -173,7 +136,7 @@ class ScrutinyAuditTest {
     work(user, audit, new SaveWorksheet(position, answers));
   }
 
-  private static boolean isDue(TenantUser user, String duty) {
+  private boolean isDue(TenantUser user, String duty) {
     return casework.duties().all(user).stream()
         .flatMap(view -> view.obligations(duty).stream())
         .anyMatch(
@@ -184,7 +147,7 @@ class ScrutinyAuditTest {
                         || obligation.expected().by().getMonthValue() == 6));
   }
 
-  private static Stream<String> history(TenantUser user, String reference) {
+  private Stream<String> history(TenantUser user, String reference) {
     return casework.cases().view(user, reference).orElseThrow().history().stream()
         .map(entry -> entry.what().toString());
   }
@@ -193,7 +156,7 @@ class ScrutinyAuditTest {
     return work.cases().stream().flatMap(sampled -> sampled.reference().stream()).toList();
   }
 
-  private static PartnershipFigures figures(TenantUser user) {
+  private PartnershipFigures figures(TenantUser user) {
     return casework
         .comparisons()
         .compare(user, Years.standard(TODAY), "rapid review")
@@ -203,8 +166,13 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  @Order(1)
-  void while_blind_the_case_is_closed_and_only_the_papers_are_shown() throws IOException {
+  void runs_blind_from_the_sample_to_the_report() throws IOException {
+    while_blind_the_case_is_closed_and_only_the_papers_are_shown();
+    the_outcome_follows_the_scrutineers_own_decision_which_cannot_be_changed();
+    a_conflict_leaves_a_case_out_and_the_submitted_report_says_so();
+  }
+
+  private void while_blind_the_case_is_closed_and_only_the_papers_are_shown() throws IOException {
     String audit = begin(IMRAN, "thematic-scrutiny");
     long decided = figures(IMRAN).decided().value().orElseThrow();
     AuditView.Work work = work(IMRAN, audit, new TakeScrutinySample(RECENT, 50, "1", true));
@@ -268,9 +236,7 @@ class ScrutinyAuditTest {
         .contains("your own decision first");
   }
 
-  @Test
-  @Order(2)
-  void the_outcome_follows_the_scrutineers_own_decision_which_cannot_be_changed() {
+  private void the_outcome_follows_the_scrutineers_own_decision_which_cannot_be_changed() {
     String audit = begin(IMRAN, "thematic-scrutiny");
     String option = audits.worksheet(IMRAN, audit, 1).orElseThrow().options().get(0).id();
     assertThat(
@@ -293,9 +259,7 @@ class ScrutinyAuditTest {
         .contains("chosen once");
   }
 
-  @Test
-  @Order(3)
-  void a_conflict_leaves_a_case_out_and_the_submitted_report_says_so() {
+  private void a_conflict_leaves_a_case_out_and_the_submitted_report_says_so() {
     String audit = begin(IMRAN, "thematic-scrutiny");
     int size = audits.view(IMRAN, audit).orElseThrow().work().orElseThrow().cases().size();
     AuditView.Work work =
@@ -321,8 +285,12 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  @Order(4)
-  void no_one_else_reads_the_draft_and_only_submitting_meets_the_duty() {
+  void stays_private_until_it_is_submitted() {
+    no_one_else_reads_the_draft_and_only_submitting_meets_the_duty();
+    submitting_needs_conclusions_and_lists_the_report_for_the_board();
+  }
+
+  private void no_one_else_reads_the_draft_and_only_submitting_meets_the_duty() {
     String audit = begin(IMRAN, "decision-audit");
     AuditView.Work work = work(IMRAN, audit, new SaveScrutinyReport("", "Quixotic.", List.of(), 0));
 
@@ -370,9 +338,7 @@ class ScrutinyAuditTest {
     assertThat(casework.lists().find(GRACE, "routinely", 1).rows()).isEmpty();
   }
 
-  @Test
-  @Order(5)
-  void submitting_needs_conclusions_and_lists_the_report_for_the_board() {
+  private void submitting_needs_conclusions_and_lists_the_report_for_the_board() {
     String audit = begin(IMRAN, "decision-audit");
     AuditView.Work work = audits.view(IMRAN, audit).orElseThrow().work().orElseThrow();
     work.cases().stream()
@@ -438,8 +404,12 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  @Order(6)
-  void a_one_to_one_in_the_private_diary_meets_its_duty_once_it_has_happened() {
+  void keeps_a_diary_of_one_to_ones_and_observations() {
+    a_one_to_one_in_the_private_diary_meets_its_duty_once_it_has_happened();
+    an_observation_is_attached_to_a_meeting();
+  }
+
+  private void a_one_to_one_in_the_private_diary_meets_its_duty_once_it_has_happened() {
     Workspace before = audits.workspace(IMRAN).orElseThrow();
     Workspace.DiaryEntry plan = before.diary().get(0);
     assertThat(plan.planned()).isTrue();
@@ -466,9 +436,7 @@ class ScrutinyAuditTest {
         .contains("no longer");
   }
 
-  @Test
-  @Order(7)
-  void an_observation_is_attached_to_a_meeting() {
+  private void an_observation_is_attached_to_a_meeting() {
     Workspace.Meeting meeting = audits.workspace(IMRAN).orElseThrow().meetings().get(0);
 
     Workspace after =
@@ -505,8 +473,13 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  @Order(8)
-  void the_next_audit_shows_the_boards_answers_and_the_sample_can_be_repeated() {
+  void is_followed_up_by_the_next_audit_and_the_board() {
+    the_next_audit_shows_the_boards_answers_and_the_sample_can_be_repeated();
+    a_successor_takes_over_without_the_drafts_when_the_appointment_ends();
+    answering_with_an_action_completes_the_task_and_the_action_stays_open();
+  }
+
+  private void the_next_audit_shows_the_boards_answers_and_the_sample_can_be_repeated() {
     AuditView next =
         audits.view(IMRAN_IN_KENT, begin(IMRAN_IN_KENT, "decision-audit")).orElseThrow();
 
@@ -524,9 +497,7 @@ class ScrutinyAuditTest {
         .isTrue();
   }
 
-  @Test
-  @Order(9)
-  void a_successor_takes_over_without_the_drafts_when_the_appointment_ends() {
+  private void a_successor_takes_over_without_the_drafts_when_the_appointment_ends() {
     String audit = begin(IMRAN_IN_KENT, "decision-audit");
     assertThat(audits.eligible(IMRAN_IN_KENT, audit, RECENT).orElseThrow().auditedBefore())
         .isEqualTo(1);
@@ -581,9 +552,7 @@ class ScrutinyAuditTest {
     assertThat(history(successor, audit)).noneMatch(entry -> entry.contains("Unfinished"));
   }
 
-  @Test
-  @Order(11)
-  void answering_with_an_action_completes_the_task_and_the_action_stays_open() {
+  private void answering_with_an_action_completes_the_task_and_the_action_stays_open() {
     TenantUser chair = user("kent", "steven-barnes");
     String audit = "DAUD-2026-0001";
     requireSuccess(
@@ -631,7 +600,6 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  @Order(0)
   void the_scrutineers_tasks_leave_out_those_of_their_agency() {
     assertThat(audits.workspaces(IMRAN.person()))
         .flatExtracting(Workspace::tasks)
@@ -642,7 +610,6 @@ class ScrutinyAuditTest {
   }
 
   @Test
-  @Order(10)
   void an_independent_chair_audits_only_what_they_read_and_can_report_on_an_empty_year() {
     for (TenantUser chair :
         List.of(user("dudley", "robert-okafor"), user("stockport", "judith-mayer"))) {

@@ -98,7 +98,7 @@ class IdleJobsTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
     // the pool keeps two connections open, so none is opened while statements are counted
     DatabaseLogin runtime = own.database().runtime();
     store = StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 2);

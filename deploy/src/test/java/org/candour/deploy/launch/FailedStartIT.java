@@ -1,6 +1,5 @@
 package org.candour.deploy.launch;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,12 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @DisplayName("A failed start says why, exits with code 1 and leaves nothing running")
+@Tag("long")
 class FailedStartIT {
   private final Path folder = Path.of("target/it", "failed-" + UUID.randomUUID());
   private final Path home = folder.resolve("home");
@@ -77,25 +77,14 @@ class FailedStartIT {
   private String start(Path dist, String... settings) throws IOException, InterruptedException {
     List<String> command = JavaCommand.start();
     command.add("-Dcandour.home=" + home);
-    command.add("-Dcandour.port=" + freePort());
+    command.add("-Dcandour.port=" + RunningService.freePort());
     command.addAll(List.of(settings));
     command.add("-jar");
     command.add(dist.resolve("candour.jar").toString());
-    Path output = Files.createDirectories(folder).resolve("said.txt");
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    boolean ended = process.waitFor(5, TimeUnit.MINUTES);
-    process.destroyForcibly();
-    String printed = Files.readString(output);
-    assertTrue(ended, "it hangs: " + printed);
-    assertEquals(1, process.exitValue(), printed);
-    assertTrue(printed.contains("Candour has not started. "), printed);
-    assertFalse(printed.contains("\tat "), printed);
+    CommandRun run = CommandRun.of(new ProcessBuilder(command));
+    run.expect(1, "Candour has not started. ");
     assertFalse(Files.exists(home.resolve("database/server.pid")), "a database server is left");
-    return printed;
+    return run.output();
   }
 
   private static Path dist() {
@@ -128,11 +117,5 @@ class FailedStartIT {
     Files.copy(dist().resolve("candour.jar"), broken.resolve("candour.jar"));
     Files.createSymbolicLink(broken.resolve("mariadb"), dist().resolve("mariadb"));
     return broken;
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

@@ -65,7 +65,7 @@ class MailDeliveryRunTest {
     green.start();
     int port = green.getSmtp().getPort();
     green.stop();
-    try (InstallationFixture own = InstallationFixture.start()) {
+    try (InstallationFixture own = InstallationFixture.create()) {
       PartnershipProvisioner provisioner =
           new PartnershipProvisioner(
               own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));

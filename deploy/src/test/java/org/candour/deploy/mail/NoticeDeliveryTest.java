@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -168,7 +169,7 @@ class NoticeDeliveryTest {
     green.start();
     int port = green.getSmtp().getPort();
     green.stop();
-    try (InstallationFixture own = InstallationFixture.start()) {
+    try (InstallationFixture own = InstallationFixture.create()) {
       String reference = referred(own);
       done(
           own.at(NOW)
@@ -217,9 +218,11 @@ class NoticeDeliveryTest {
   private static final class UnreliableHandler implements MessageHandler {
     private final List<String> taken;
     private final AtomicBoolean hangs;
+    private final CompletableFuture<Boolean> resumed;
     private String to = "";
 
-    UnreliableHandler(List<String> taken, AtomicBoolean hangs) {
+    UnreliableHandler(List<String> taken, AtomicBoolean hangs, CompletableFuture<Boolean> resumed) {
+      this.resumed = resumed;
       this.taken = taken;
       this.hangs = hangs;
     }
@@ -235,17 +238,9 @@ class NoticeDeliveryTest {
         throw new RejectException(550, "5.1.1 No such user here");
       }
       if (recipient.startsWith("of-icb@") && hangs.getAndSet(false)) {
-        sleep();
+        resumed.join();
       }
       to = recipient;
-    }
-
-    private static void sleep() {
-      try {
-        Thread.sleep(3_000);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
     }
 
     @Override
@@ -265,13 +260,14 @@ class NoticeDeliveryTest {
       throws Exception {
     List<String> taken = new CopyOnWriteArrayList<>();
     AtomicBoolean hangs = new AtomicBoolean(true);
+    CompletableFuture<Boolean> resumed = new CompletableFuture<>();
     SMTPServer difficult =
         SMTPServer.port(0)
             .bindAddress(InetAddress.getLoopbackAddress())
-            .messageHandlerFactory(context -> new UnreliableHandler(taken, hangs))
+            .messageHandlerFactory(context -> new UnreliableHandler(taken, hangs, resumed))
             .build();
     difficult.start();
-    try (InstallationFixture own = InstallationFixture.start()) {
+    try (InstallationFixture own = InstallationFixture.create()) {
       String reference = referred(own);
       ProgressCommand.SendNotice notice = new ProgressCommand.SendNotice("review-1", STEP);
       done(own.at(NOW).cases().execute(HANNAH, reference, notice, CommandOptions.now()));
@@ -302,6 +298,7 @@ class NoticeDeliveryTest {
           StepStatus.State.MET,
           state(own.at(later.plusSeconds(90)).cases().view(HANNAH, reference).orElseThrow()));
     } finally {
+      resumed.complete(true);
       difficult.stop();
     }
   }

@@ -16,6 +16,7 @@ import java.util.zip.ZipFile;
 import org.candour.api.json.ApiVersionFallbacks;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.launch.CommandRun;
 import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @DisplayName("In the running service, a change of account")
 @ExtendWith(ProductionLikeService.Resolver.class)
+@Tag("long")
 class AccountChangeIT {
   private static final String PARTNERSHIP = ProductionLikeService.PARTNERSHIP;
   private static final String API = "/partnerships/" + PARTNERSHIP;
@@ -131,7 +133,6 @@ class AccountChangeIT {
   }
 
   @Test
-  @Tag("long")
   void is_made_by_the_recovery_command_and_is_exported_and_verified(@TempDir Path folder)
       throws Exception {
     join(first, recoveryLink("invite", "Cy Dean", first + "@example.org"));

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.candour.deploy.launch.Polling;
 
 /** Tracks the writes that the service acknowledged and the longest time without any write. */
 final class AcknowledgedWrites {
@@ -38,6 +39,12 @@ final class AcknowledgedWrites {
 
   Map<String, String> notes() {
     return notes;
+  }
+
+  /** Waits until more writes are acknowledged than could have been in flight. */
+  void awaitMore() {
+    int enough = writes() + 10;
+    Polling.until("writes are acknowledged", () -> writes() >= enough);
   }
 
   int writes() {

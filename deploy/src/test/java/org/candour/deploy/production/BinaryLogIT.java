@@ -14,7 +14,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +23,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.PersonRow;
 import org.candour.config.published.YamlPolicyTexts;
 import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.deploy.launch.Polling;
+import org.candour.deploy.launch.TestClock;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.CloseableStore;
@@ -48,6 +50,7 @@ class BinaryLogIT {
   private static final PartnershipId KENT = new PartnershipId("kent");
   private static final int WRITERS = 4;
 
+  private final AtomicInteger writes = new AtomicInteger();
   private final Path programs = Path.of(System.getProperty("candour.test.logging-server", ""));
   private final Path binlog = Path.of(System.getProperty("candour.test.binlog", ""));
   private final Path folder = Path.of("target/it", "log-" + UUID.randomUUID());
@@ -67,7 +70,7 @@ class BinaryLogIT {
       Schema.migrate(from.url(), BinlogServer.OWNER, BinlogServer.PASSWORD, "candour_app", "app");
       try (CloseableStore store =
           StandaloneStoreFactory.open(from.url(), "candour_app", "app", WRITERS)) {
-        new PartnershipProvisioner(store, new YamlPolicyTexts(), InstantSource.system()).open(KENT);
+        new PartnershipProvisioner(store, new YamlPolicyTexts(), TestClock.source()).open(KENT);
         AtomicBoolean enough = new AtomicBoolean();
         ExecutorService people = Executors.newFixedThreadPool(WRITERS);
         List<Future<Integer>> all = new ArrayList<>();
@@ -75,9 +78,9 @@ class BinaryLogIT {
           String name = "writer-" + i;
           all.add(people.submit(() -> write(store, name, enough)));
         }
-        Thread.sleep(500);
+        awaitMoreWrites();
         assertEquals("0", backup(from));
-        Thread.sleep(500);
+        awaitMoreWrites();
         enough.set(true);
         for (Future<Integer> future : all) {
           assertTrue(future.get() > 0);
@@ -91,7 +94,12 @@ class BinaryLogIT {
     }
   }
 
-  private static int write(CloseableStore store, String name, AtomicBoolean enough) {
+  private void awaitMoreWrites() {
+    int enough = writes.get() + 25 * WRITERS;
+    Polling.until("more is written", () -> writes.get() >= enough);
+  }
+
+  private int write(CloseableStore store, String name, AtomicBoolean enough) {
     int written = 0;
     while (!enough.get()) {
       PersonId person = new PersonId(name + "-" + written++);
@@ -100,6 +108,7 @@ class BinaryLogIT {
             tx.appointments().upsertPerson(KENT, new PersonRow(person, "Somebody"));
             return tx.repository(LeaseRepository.class).tryLease(name, name, Duration.ofSeconds(1));
           });
+      writes.incrementAndGet();
     }
     return written;
   }

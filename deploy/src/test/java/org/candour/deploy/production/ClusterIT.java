@@ -34,12 +34,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.candour.application.auth.SessionLimits;
 import org.candour.application.auth.SessionService;
 import org.candour.application.crypto.Secret;
 import org.candour.application.store.WriteConflictException;
-import org.candour.deploy.launch.JavaCommand;
+import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.Polling;
 import org.candour.deploy.webhooks.FakeWebhookReceiver;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
@@ -60,6 +60,7 @@ import org.junit.jupiter.api.TestInstance;
 @Tag("alone")
 @DisplayName("In a high-availability cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class ClusterIT {
   private static final int DEATHS = Integer.getInteger("candour.test.deaths", 3);
   private static final List<String> PROGRAMS = List.of("program-1", "program-2", "program-3");
@@ -181,7 +182,11 @@ class ClusterIT {
                     tx.cases().nextReference(partnership, 2001);
                     other.inTransactionWithRetry(
                         otherTx -> otherTx.cases().nextReference(partnership, 2001));
-                    LockSupport.parkNanos(Duration.ofSeconds(1).toNanos()); // wait for replication
+                    Polling.until(
+                        "the other write is replicated",
+                        () ->
+                            !query("select 1 from reference_counter where for_year = 2001")
+                                .isEmpty());
                     return tx.cases().byId(partnership, "none");
                   }));
     } finally { // a number without its case would fail audit trail verification
@@ -226,9 +231,9 @@ class ClusterIT {
       }
       nodes.get(0).restart(); // and one restart without telling the proxy
       for (int i = 0; i < DEATHS && all.stream().noneMatch(Future::isDone); i++) {
-        Thread.sleep(2_000);
+        acknowledged.awaitMore();
         acknowledged.gap();
-        String died = killAndRestart(i);
+        String died = killAndRestart(i, acknowledged);
         gaps.merge(died, acknowledged.gap(), (a, b) -> a.compareTo(b) > 0 ? a : b);
       }
     } finally {
@@ -255,7 +260,7 @@ class ClusterIT {
     lost.removeAll(notes());
     assertEquals(Set.of(), lost);
     assertDeliveredOnce(acknowledged.entries().keySet());
-    assertEquals("", verified());
+    CommandRun.of(folder.resolve("node-0"), on(0), "verify").expect(0);
   }
 
   private ClusterUser user(
@@ -267,12 +272,15 @@ class ClusterIT {
   }
 
   /** Kills each database server and service node in turn, restarting it before the next. */
-  private String killAndRestart(int turn) throws Exception {
+  private String killAndRestart(int turn, AcknowledgedWrites acknowledged) throws Exception {
     int which = turn % (GaleraCluster.SIZE + nodes.size());
     if (which % 2 == 0) {
       GaleraServer server = databases.servers().get(which / 2);
       server.kill();
-      Thread.sleep(8_000); // the others continue without it
+      GaleraServer survivor = databases.servers().get((which / 2 + 1) % GaleraCluster.SIZE);
+      Polling.until(
+          "the others continue without it", () -> survivor.isOneOf(GaleraCluster.SIZE - 1));
+      acknowledged.awaitMore();
       server.restart();
       databases.awaitAllMembers();
       return "database";
@@ -340,14 +348,10 @@ class ClusterIT {
   }
 
   /** A message claimed by a failed node is delivered later by another, under the same id. */
-  private void assertDeliveredOnce(Set<String> references) throws InterruptedException {
+  private void assertDeliveredOnce(Set<String> references) {
     int mostLate = DEATHS;
-    Instant last = Instant.now().plusSeconds(90);
-    while (ids().size() < references.size() - mostLate && Instant.now().isBefore(last)) {
-      Thread.sleep(500);
-    }
+    Polling.until("the webhooks are delivered", () -> ids().size() >= references.size() - mostLate);
     Map<String, Set<String>> ids = ids();
-    assertTrue(ids.size() >= references.size() - mostLate, ids.size() + " of " + references.size());
     ids.values().removeIf(messageIds -> messageIds.size() == 1);
     assertEquals(Map.of(), ids, "told twice as if it were two things");
     assertTrue(told.received().size() <= references.size() + DEATHS, "told again without a reason");
@@ -363,15 +367,5 @@ class ClusterIT {
           .add(receivedRequest.header("webhook-id"));
     }
     return ids;
-  }
-
-  /** Runs the verification command and returns its output. */
-  private String verified() throws IOException, InterruptedException {
-    ProcessBuilder command =
-        new ProcessBuilder(JavaCommand.candour(folder.resolve("node-0"), List.of("verify")));
-    command.environment().putAll(on(0));
-    Path path = folder.resolve("verified.txt");
-    int ended = command.redirectErrorStream(true).redirectOutput(path.toFile()).start().waitFor();
-    return ended == 0 ? "" : Files.readString(path);
   }
 }

@@ -8,14 +8,13 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.deploy.launch.Polling;
 
 /**
  * A cluster of three fully replicated database servers: the bundled MariaDB with the library from
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
  */
 final class GaleraCluster implements AutoCloseable {
   static final int SIZE = 3;
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final Path UNPACKED = Path.of("target/galera").toAbsolutePath();
   private static final Path LIBRARY = UNPACKED.resolve("usr/lib/galera/libgalera_smm.so");
   private static final String SCRIPT = "wsrep_sst_copy";
@@ -31,12 +29,12 @@ final class GaleraCluster implements AutoCloseable {
   /** Downloads the package using this machine's package lists, or else fresh private ones. */
   private static final String FETCH =
       """
-      apt="apt-get -qq -o APT::Sandbox::User="
-      if ! $apt download galera-4; then
+      set -- -qq -o APT::Sandbox::User=
+      if ! apt-get "$@" download galera-4; then
         mkdir -p lists/partial
-        apt="$apt -o Dir::State::Lists=$(pwd)/lists -o Dir::Cache=$(pwd)"
-        $apt update
-        $apt download galera-4
+        set -- "$@" -o "Dir::State::Lists=$(pwd)/lists" -o "Dir::Cache=$(pwd)"
+        apt-get "$@" update
+        apt-get "$@" download galera-4
       fi
       dpkg-deb -x galera-4_*.deb .
       """;
@@ -136,19 +134,13 @@ final class GaleraCluster implements AutoCloseable {
   }
 
   /** Waits until every server has rejoined. */
-  void awaitAllMembers() throws IOException, InterruptedException {
+  void awaitAllMembers() {
     awaitAllMembers(SIZE);
   }
 
-  private void awaitAllMembers(int size) throws IOException, InterruptedException {
-    Instant last = Instant.now().plus(PATIENCE);
-    for (GaleraServer galeraServer : servers.subList(0, size)) {
-      while (!galeraServer.isOneOf(size)) {
-        if (Instant.now().isAfter(last)) {
-          throw new IOException("a server of the cluster does not take part: see " + folder);
-        }
-        Thread.sleep(100);
-      }
+  private void awaitAllMembers(int size) {
+    for (GaleraServer server : servers.subList(0, size)) {
+      Polling.until("every server in " + folder + " has joined", () -> server.isOneOf(size));
     }
   }
 

@@ -44,16 +44,15 @@ final class GaleraServer {
 
   /** Initialises the data and bootstraps the cluster, as its first server. */
   void bootstrap() throws IOException, InterruptedException {
-    List<String> install =
-        new ArrayList<>(
-            List.of(
-                cluster.binaries().resolve("scripts/mariadb-install-db").toString(),
-                "--no-defaults",
-                "--auth-root-authentication-method=normal",
-                "--basedir=" + cluster.binaries(),
-                "--datadir=" + folder.resolve("data")));
-    asUser(install);
-    run(install);
+    // The script splits its base directory at spaces and, if it is given a user, its data
+    // directory.
+    run(
+        List.of(
+            cluster.binaries().resolve("scripts/mariadb-install-db").toString(),
+            "--no-defaults",
+            "--auth-root-authentication-method=normal",
+            "--basedir=.",
+            "--datadir=" + folder.resolve("data")));
     begin("--wsrep-new-cluster");
   }
 
@@ -94,7 +93,10 @@ final class GaleraServer {
   }
 
   private ProcessBuilder process(List<String> command) {
-    ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true);
+    ProcessBuilder process =
+        new ProcessBuilder(command)
+            .directory(cluster.binaries().toFile())
+            .redirectErrorStream(true);
     process
         .environment()
         .merge("PATH", cluster.scripts() + ":", (inherited, ours) -> ours + inherited);

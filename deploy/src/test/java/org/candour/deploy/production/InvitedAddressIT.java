@@ -15,11 +15,13 @@ import org.candour.deploy.api.TestApiClient;
 import org.candour.domain.time.LondonTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @DisplayName("With a real identity provider, an invitation")
 @ExtendWith(ProductionLikeService.Resolver.class)
+@Tag("long")
 class InvitedAddressIT {
   private static final String API = "/partnerships/" + ProductionLikeService.PARTNERSHIP;
   private static final String PAGES = "/p/" + ProductionLikeService.PARTNERSHIP;

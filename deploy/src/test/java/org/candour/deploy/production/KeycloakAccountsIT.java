@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.candour.deploy.browser.AccessibilityChecker;
 import org.candour.deploy.browser.BrowserUser;
+import org.candour.deploy.launch.CommandRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;

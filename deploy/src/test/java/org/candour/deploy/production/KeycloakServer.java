@@ -15,11 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 import org.candour.deploy.launch.RunningService;
 
 /**
@@ -81,12 +81,12 @@ final class KeycloakServer implements AutoCloseable {
   }
 
   KeycloakServer await() {
-    Instant until = Instant.now().plus(PATIENCE);
-    while (!isResponding()) {
-      if (!process.isAlive() || Instant.now().isAfter(until)) {
-        throw new IllegalStateException(output());
-      }
-      pause();
+    Awaitility.await("Keycloak, which logs to " + said)
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(500))
+        .until(() -> !process.isAlive() || isResponding());
+    if (!process.isAlive()) {
+      throw new IllegalStateException(output());
     }
     // The tests sign in faster than an authenticator app changes its code.
     admin(
@@ -217,15 +217,6 @@ final class KeycloakServer implements AutoCloseable {
       return true;
     } catch (UncheckedIOException | IllegalStateException notYet) {
       return false;
-    }
-  }
-
-  private static void pause() {
-    try {
-      Thread.sleep(500);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
     }
   }
 

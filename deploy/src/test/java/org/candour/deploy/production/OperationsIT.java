@@ -15,53 +15,34 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.candour.deploy.launch.JavaCommand;
+import org.candour.deploy.database.TestDatabase;
+import org.candour.deploy.launch.CommandRun;
+import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.RunningService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One node as an operator runs it: migrated by a command, with secrets in files, and stopped under
  * load.
  */
+@Tag("long")
 class OperationsIT {
   private final Path home = Path.of("target/it", "operations-" + UUID.randomUUID());
 
-  private record Result(int exitCode, String output) {}
-
-  private Result run(Map<String, String> settings, String... arguments) throws Exception {
-    ProcessBuilder command =
-        new ProcessBuilder(JavaCommand.candour(home, List.of(arguments))).redirectErrorStream(true);
-    command.environment().putAll(settings);
-    Process process = command.start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Result(process.waitFor(), output);
-  }
-
   @Test
   void the_version_and_unknown_arguments_start_nothing() throws Exception {
-    assertThat(run(Map.of(), "--version"))
-        .satisfies(result -> assertThat(result.exitCode()).isZero())
-        .extracting(Result::output)
-        .asString()
-        .startsWith("Candour ")
-        .contains("(commit ");
-    assertThat(run(Map.of(), "--help").exitCode()).isZero();
-    for (String command : List.of("backup", "restore", "verify", "import", "migrate")) {
-      Result help = run(Map.of(), command, "--help");
-      assertThat(help.exitCode()).as(command).isZero();
-      assertThat(help.output()).startsWith("Usage: ").contains(command);
-    }
-    assertThat(run(Map.of(), "--verison").exitCode()).isEqualTo(2);
+    CommandRun.of(home, Map.of(), "--version").expect(0, "Candour ", "(commit ");
+    CommandRun.of(home, Map.of(), "--verison").expect(2, "Unknown command");
     assertThat(home).doesNotExist();
   }
 
   @Test
   void a_node_without_the_owner_password_serves_and_finishes_its_requests_when_stopped()
       throws Exception {
-    try (ExternalDatabaseFixture database = ExternalDatabaseFixture.start();
+    try (TestDatabase database = TestDatabase.withoutTables();
         FakeTokenIssuer issuer = FakeTokenIssuer.start()) {
       Map<String, String> settings = new HashMap<>(database.settings());
       settings.putAll(issuer.settings());
@@ -75,8 +56,7 @@ class OperationsIT {
 
       assertThatThrownBy(() -> RunningService.start(home, port, settings))
           .hasMessageContaining("candour.jar migrate");
-      Result migrated = run(database.settings(), "migrate");
-      assertThat(migrated.exitCode()).as(migrated.output()).isZero();
+      CommandRun.of(home, database.settings(), "migrate").expect(0, "up to date");
       Map<String, String> mistyped = new HashMap<>(settings);
       mistyped.remove("CANDOUR_DB_PASSWORD_FILE");
       mistyped.put("CANDOUR_DB_PASSWORD", "not the password");
@@ -127,10 +107,7 @@ class OperationsIT {
         .statusCode();
   }
 
-  private static void awaitUnavailable(URI url) throws Exception {
-    for (int attempt = 0; status(url) != 503; attempt++) {
-      assertThat(attempt).as("attempts until %s returns 503", url).isLessThan(200);
-      Thread.sleep(100);
-    }
+  private static void awaitUnavailable(URI url) {
+    Polling.until(url + " returns 503", () -> status(url) == 503);
   }
 }

@@ -7,6 +7,7 @@ import java.security.GeneralSecurityException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.candour.deploy.launch.CommandRun;
 import org.candour.deploy.launch.ProcessScopedResource;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.extension.ExtensionContext;

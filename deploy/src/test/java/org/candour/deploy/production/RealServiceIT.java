@@ -28,8 +28,10 @@ import java.util.concurrent.CompletableFuture;
 import org.candour.application.crypto.Secret;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
+import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.RunningService;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("With an external database server and token issuer")
 @ExtendWith(ProductionLikeService.Resolver.class)
+@Tag("long")
 class RealServiceIT {
   private static final String OURS = "/partnerships/" + ProductionLikeService.PARTNERSHIP;
 
@@ -220,8 +223,7 @@ class RealServiceIT {
   // --- startup ---
 
   @Test
-  void a_restart_changes_nothing_and_never_causes_an_error_response()
-      throws SQLException, InterruptedException {
+  void a_restart_changes_nothing_and_never_causes_an_error_response() throws SQLException {
     Map<String, String> before = service.database().contents();
     List<String> rights = grants();
     Set<Integer> meanwhile = answersUntil(CompletableFuture.runAsync(service::restart));
@@ -232,19 +234,21 @@ class RealServiceIT {
     assertEquals(Set.of(503), meanwhile, "a proxy passes any other answer on to people");
   }
 
-  private Set<Integer> answersUntil(CompletableFuture<Void> over) throws InterruptedException {
+  private Set<Integer> answersUntil(CompletableFuture<Void> over) {
     HttpRequest page =
         HttpRequest.newBuilder(service.api().resolve("/api/problems/refused")).build();
     HttpClient http = HttpClient.newHttpClient();
     Set<Integer> answers = new HashSet<>();
-    while (!over.isDone()) {
-      try {
-        answers.add(http.send(page, HttpResponse.BodyHandlers.discarding()).statusCode());
-      } catch (IOException nobodyListens) {
-        // a proxy would try another node
-      }
-      Thread.sleep(100);
-    }
+    Polling.until(
+        "the service has restarted",
+        () -> {
+          try {
+            answers.add(http.send(page, HttpResponse.BodyHandlers.discarding()).statusCode());
+          } catch (IOException nobodyListens) {
+            // a proxy would try another node
+          }
+          return over.isDone();
+        });
     over.join();
     return answers;
   }

@@ -8,10 +8,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.candour.deploy.launch.Polling;
 
 /**
  * Hands each request to the next node in turn, and to another one where a node does not answer or
@@ -30,6 +33,7 @@ final class RoundRobinBalancer {
           .build();
   private final List<URI> nodes;
   private final Set<URI> takenOut = ConcurrentHashMap.newKeySet();
+  private final Queue<URI> inFlight = new ConcurrentLinkedQueue<>();
   private final AtomicInteger turn = new AtomicInteger();
   private final AtomicInteger again = new AtomicInteger();
   private final AtomicLong longest = new AtomicLong();
@@ -44,10 +48,11 @@ final class RoundRobinBalancer {
     String why = "";
     while (System.nanoTime() - begun < PATIENCE.toNanos()) {
       URI node = nodes.get(Math.floorMod(turn.getAndIncrement(), nodes.size()));
-      if (takenOut.contains(node)) {
-        continue;
-      }
+      inFlight.add(node);
       try {
+        if (takenOut.contains(node)) {
+          continue;
+        }
         HttpResponse<String> answer =
             http.send(
                 request.copy().uri(node.resolve(path)).timeout(PATIENCE).build(),
@@ -59,6 +64,8 @@ final class RoundRobinBalancer {
         why = answer.body();
       } catch (IOException e) {
         why = e.toString();
+      } finally {
+        inFlight.remove(node);
       }
       again.incrementAndGet();
       Thread.sleep(PAUSE);
@@ -67,9 +74,9 @@ final class RoundRobinBalancer {
   }
 
   /** Takes the node out of rotation while the action runs. */
-  void without(URI node, Runnable meanwhile) throws InterruptedException {
+  void without(URI node, Runnable meanwhile) {
     takenOut.add(node);
-    Thread.sleep(2_000); // lets it finish the requests in flight
+    Polling.until("its requests have finished", () -> !inFlight.contains(node));
     meanwhile.run();
     takenOut.remove(node);
   }

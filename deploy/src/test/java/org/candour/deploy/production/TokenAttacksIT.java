@@ -23,8 +23,11 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.candour.deploy.launch.Polling;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A token")
 @ExtendWith(ProductionLikeService.Resolver.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class TokenAttacksIT {
   /** The nesting depth, at two characters per level, that fits in an 8 KB request header. */
   private static final int DEEP = 1_800;
@@ -309,8 +313,7 @@ class TokenAttacksIT {
       int first = status(token);
       assertTrue(first == 200 || !Instant.now().isBefore(expiry), "accepted until it expires");
       // The server compares whole seconds.
-      Thread.sleep(
-          Math.max(0, Duration.between(Instant.now(), expiry.plusMillis(1_001)).toMillis()));
+      Polling.until("the token has expired", () -> Instant.now().isAfter(expiry.plusSeconds(1)));
       assertEquals(401, status(token));
     }
 
@@ -380,7 +383,8 @@ class TokenAttacksIT {
       awaitStatus(200, token);
       issuer.setUnavailable(true);
       try {
-        Thread.sleep(3_000L * FakeTokenIssuer.KEPT_SECONDS);
+        Instant stale = Instant.now().plusSeconds(3L * FakeTokenIssuer.KEPT_SECONDS);
+        Polling.until("the cached keys are out of date", () -> Instant.now().isAfter(stale));
         assertEquals(200, status(token));
         assertEquals(200, status(draft().signedBy(issuer.key())), "one not verified before");
       } finally {
@@ -388,14 +392,10 @@ class TokenAttacksIT {
       }
     }
 
-    private void awaitStatus(int expected, String token) throws InterruptedException {
-      Instant until = Instant.now().plus(PATIENCE);
-      int status = status(token);
-      while (status != expected && Instant.now().isBefore(until)) {
-        Thread.sleep(200);
-        status = status(token);
-      }
-      assertEquals(expected, status);
+    private void awaitStatus(int expected, String token) {
+      Awaitility.await()
+          .atMost(PATIENCE)
+          .untilAsserted(() -> assertEquals(expected, status(token)));
     }
   }
 }

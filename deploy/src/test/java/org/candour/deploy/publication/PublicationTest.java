@@ -51,7 +51,7 @@ class PublicationTest {
 
   @BeforeAll
   static void start() throws Exception {
-    installation = InstallationFixture.start();
+    installation = InstallationFixture.create();
   }
 
   @AfterAll

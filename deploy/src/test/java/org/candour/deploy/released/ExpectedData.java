@@ -1,10 +1,8 @@
 package org.candour.deploy.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -25,9 +23,9 @@ final class ExpectedData {
   }
 
   /** Checks every expectation about the given partnerships. */
-  static void verify(Path release, ReleasedService service, Predicate<String> partnerships)
+  static void verify(Release release, ReleasedService service, Predicate<String> partnerships)
       throws IOException, InterruptedException {
-    JsonNode expected = new ObjectMapper().readTree(release.resolve("expected.json").toFile());
+    JsonNode expected = release.readJson("expected.json");
     ExpectedData data = new ExpectedData(expected, service, partnerships);
     data.verifyCases();
     data.verifyFiles();
@@ -70,7 +68,6 @@ final class ExpectedData {
     for (JsonNode file : requests("files")) {
       if (file.has("sha256")) {
         byte[] content = service.read(person(file), path(file));
-        softly.assertThat(content).as(path(file)).hasSize(file.get("length").asInt());
         softly
             .assertThat(ByteString.of(content).sha256().hex())
             .as(path(file))
@@ -168,7 +165,7 @@ final class ExpectedData {
     return request.get("get").asText();
   }
 
-  private static List<String> texts(JsonNode array) {
+  static List<String> texts(JsonNode array) {
     return array.valueStream().map(JsonNode::asText).toList();
   }
 

@@ -4,67 +4,50 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
-import org.candour.deploy.database.EmbeddedDatabase;
-import org.candour.deploy.database.ReleasedDatabase;
-import org.candour.deploy.launch.JavaCommand;
-import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.database.TestDatabase;
+import org.candour.deploy.launch.CommandRun;
 import org.junit.jupiter.api.DisplayName;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each test brings the data in as an operator would, then reads all of it through the API. */
-@DisplayName("The data of the release of 26 December 2026")
+@DisplayName("The data of an earlier release")
+@Tag("long")
 class ReleasedDataIT {
-  private static final Path RELEASE = Path.of("src/test/resources/released/2026-12-26");
-  private static final Path DIST = Path.of(System.getProperty("candour.test.dist"));
-
   private final Path home = Path.of("target/it", "released-" + UUID.randomUUID());
+  private final TestDatabase database = TestDatabase.withoutTables();
 
-  @Test
-  void opens_whole_from_its_database_and_keeps_its_policies() throws Exception {
-    try (DataDirectory taken = DataDirectory.acquire(home);
-        EmbeddedDatabase database = EmbeddedDatabase.start(DIST.resolve("mariadb"), taken)) {
-      ReleasedDatabase.load(database.owner(), RELEASE);
+  /**
+   * The migrated database and the restored backup have the same rows, so one service reads both.
+   */
+  @ParameterizedTest
+  @MethodSource("org.candour.deploy.released.Release#withBackups")
+  void opens_whole_from_its_database_and_its_backup(Release release) throws Exception {
+    run("restore", release.folder().resolve("backup").toString(), release.folder().toString());
+    try (TestDatabase migrated = release.loadDatabase().migrate()) {
+      Map<String, String> tables = migrated.checksums();
+      tables.remove("restored");
+      assertThat(database.checksums()).containsAllEntriesOf(tables);
     }
-    Path heads = Files.createDirectories(home.resolve("heads"));
-    try (Stream<Path> files = Files.list(RELEASE.resolve("heads"))) {
-      for (Path file : files.toList()) {
-        Files.copy(file, heads.resolve(file.getFileName()));
+    try (ReleasedService service = new ReleasedService(release, home, database)) {
+      ExpectedData.verify(release, service, partnership -> true);
+      if (release == Release.DECEMBER_26) {
+        verifyUpdateIsOnlyOffered(service);
       }
-    }
-    Path key = Files.createDirectories(home.resolve("keys")).resolve("files.key");
-    Files.copy(RELEASE.resolve("files.key"), key);
-    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
-
-    try (ReleasedService service = new ReleasedService(home)) {
-      ExpectedData.verify(RELEASE, service, partnership -> true);
-      verifyUpdateIsOnlyOffered(service);
     }
     run("verify");
   }
 
-  @Test
-  void opens_whole_from_its_backup() throws Exception {
-    run("restore", RELEASE.resolve("backup").toString(), RELEASE.toString());
-
-    try (ReleasedService service = new ReleasedService(home)) {
-      ExpectedData.verify(RELEASE, service, partnership -> true);
-    }
-  }
-
-  @Test
-  void opens_whole_from_an_exported_partnership() throws Exception {
-    run("import", RELEASE.resolve("mk-together.zip").toString());
-
-    try (ReleasedService service = new ReleasedService(home)) {
-      ExpectedData.verify(RELEASE, service, "mk-together"::equals);
+  @ParameterizedTest
+  @MethodSource("org.candour.deploy.released.Release#withBackups")
+  void opens_whole_from_an_exported_partnership(Release release) throws Exception {
+    run("import", release.folder().resolve("mk-together.zip").toString());
+    try (ReleasedService service = new ReleasedService(release, home, database)) {
+      ExpectedData.verify(release, service, "mk-together"::equals);
     }
   }
 
@@ -88,9 +71,6 @@ class ReleasedDataIT {
   }
 
   private void run(String... arguments) throws IOException, InterruptedException {
-    List<String> command = JavaCommand.candour(home, List.of(arguments));
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
+    CommandRun.of(home, database.settings(), arguments).expect(0);
   }
 }

@@ -15,8 +15,10 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import org.candour.api.auth.TokenIssuer;
+import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.launch.RunningService;
 import org.candour.domain.tenancy.PersonId;
 
@@ -26,29 +28,26 @@ import org.candour.domain.tenancy.PersonId;
  */
 final class ReleasedService implements AutoCloseable {
   private static final String ISSUER = "released-data-test";
-  private static final String DESCRIPTION = "2026-12-25";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http = HttpClient.newHttpClient();
+  private final Release release;
   private final TokenIssuer issuer;
   private final RunningService service;
 
-  ReleasedService(Path home) throws GeneralSecurityException {
+  ReleasedService(Release release, Path home, TestDatabase database)
+      throws GeneralSecurityException {
+    this.release = release;
     KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
     generator.initialize(2048);
     KeyPair keys = generator.generateKeyPair();
     Base64.Encoder base64 = Base64.getEncoder();
     issuer =
         new TokenIssuer(base64.encodeToString(keys.getPrivate().getEncoded()), ISSUER, "candour");
-    service =
-        RunningService.start(
-            home,
-            RunningService.freePort(),
-            Map.of(
-                "MP_JWT_VERIFY_ISSUER",
-                ISSUER,
-                "MP_JWT_VERIFY_PUBLICKEY",
-                base64.encodeToString(keys.getPublic().getEncoded())));
+    Map<String, String> settings = new HashMap<>(database.settings());
+    settings.put("MP_JWT_VERIFY_ISSUER", ISSUER);
+    settings.put("MP_JWT_VERIFY_PUBLICKEY", base64.encodeToString(keys.getPublic().getEncoded()));
+    service = RunningService.start(home, RunningService.freePort(), settings);
   }
 
   HttpResponse<byte[]> get(String person, String path) throws IOException, InterruptedException {
@@ -77,7 +76,7 @@ final class ReleasedService implements AutoCloseable {
   private HttpRequest.Builder request(String person, String path) {
     return HttpRequest.newBuilder(service.baseUrl().resolve(path))
         .header("Authorization", "Bearer " + issuer.issue(new PersonId(person), Instant.now()))
-        .header("Candour-Description", DESCRIPTION);
+        .header("Candour-Description", release.apiVersion());
   }
 
   private static byte[] successful(HttpResponse<byte[]> response) {

@@ -111,7 +111,7 @@ class WebhookDeliveryRunTest {
   void on_two_nodes_delivers_each_change_once_and_signed_even_after_a_days_outage()
       throws Exception {
     try (FakeWebhookReceiver server = FakeWebhookReceiver.start();
-        InstallationFixture own = InstallationFixture.start()) {
+        InstallationFixture own = InstallationFixture.create()) {
       server.respondWith(503);
       PartnershipProvisioner provisioner =
           new PartnershipProvisioner(

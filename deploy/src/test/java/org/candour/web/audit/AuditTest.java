@@ -98,7 +98,7 @@ class AuditTest {
 
   @BeforeAll
   static void start() throws Exception {
-    installation = InstallationFixture.start();
+    installation = InstallationFixture.create();
     casework =
         new Casework(
             installation.store(), new ReferenceDataCache(InstallationFixture.TEXTS), CLOCK);

@@ -40,7 +40,7 @@ class PublicationPagesTest {
 
   @BeforeAll
   static void start() throws Exception {
-    installation = InstallationFixture.start();
+    installation = InstallationFixture.create();
   }
 
   @AfterAll

@@ -21,7 +21,7 @@ class SentBackDraftTest {
 
   @Test
   void the_overview_and_the_form_say_that_a_draft_was_sent_back() throws Exception {
-    try (InstallationFixture installation = InstallationFixture.start()) {
+    try (InstallationFixture installation = InstallationFixture.create()) {
       PublishingCase review = new PublishingCase(installation);
       review.attachReport("First draft");
       submit(review);

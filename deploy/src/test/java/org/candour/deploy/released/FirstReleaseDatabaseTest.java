@@ -1,10 +1,9 @@
-package org.candour.deploy.database;
+package org.candour.deploy.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -17,17 +16,14 @@ import org.candour.application.Casework;
 import org.candour.application.audittrail.RefusedCommandView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.TenantUser;
-import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.StoredEntry;
-import org.candour.config.published.YamlPolicyTexts;
-import org.candour.deploy.settings.DataDirectory;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.database.DatabaseLogin;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.persistence.AuditTrailCheckCommand;
 import org.candour.persistence.CloseableStore;
-import org.candour.persistence.Schema;
-import org.candour.persistence.StandaloneStoreFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -37,13 +33,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Each directory under {@code released} contains a release's database snapshot, its signed tree
- * heads and the status of its cases on that day. Never change these files.
- */
+/** Unlike later releases, the first recorded the status of every step on its day. */
 @Tag("database")
-@DisplayName("A database of an earlier release")
-class ReleasedDatabaseTest {
+@DisplayName("The database of the first release")
+class FirstReleaseDatabaseTest {
   private static final Instant THAT_DAY = Instant.parse("2026-12-18T23:00:00Z");
 
   /** One business unit member per partnership, with access to every case. */
@@ -54,8 +47,7 @@ class ReleasedDatabaseTest {
           "mk-together", "grace-adeyemi",
           "stockport", "fiona-grant");
 
-  private static DataDirectory home;
-  private static EmbeddedDatabase database;
+  private static InstallationFixture installation;
   private static CloseableStore store;
   private static Casework casework;
 
@@ -65,26 +57,18 @@ class ReleasedDatabaseTest {
 
   @BeforeAll
   static void open() throws Exception {
-    home = DataDirectory.acquire(TestDataDirectories.fresh());
-    database = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
-    DatabaseLogin owner = database.owner();
-    DatabaseLogin runtime = database.runtime();
-    ReleasedDatabase.load(owner);
-    Schema.migrate(owner.url(), owner.user(), owner.password(), runtime.user(), runtime.password());
-    store = StandaloneStoreFactory.open(runtime.url(), runtime.user(), runtime.password(), 1);
-    casework = new Casework(store, new ReferenceDataCache(new YamlPolicyTexts()), () -> THAT_DAY);
+    installation = InstallationFixture.on(Release.DECEMBER_18.loadDatabase().migrate());
+    store = installation.store();
+    casework = installation.at(THAT_DAY);
   }
 
   @AfterAll
   static void stop() {
-    store.close();
-    database.close();
-    home.close();
+    installation.close();
   }
 
   static Stream<Arguments> cases() throws IOException {
-    JsonNode all =
-        new ObjectMapper().readTree(ReleasedDatabase.FOLDER.resolve("cases.json").toFile());
+    JsonNode all = Release.DECEMBER_18.readJson("cases.json");
     return all.properties().stream()
         .flatMap(
             partnership ->
@@ -130,7 +114,7 @@ class ReleasedDatabaseTest {
 
   @Test
   void verifies_against_its_signed_heads() {
-    DatabaseLogin runtime = database.runtime();
+    DatabaseLogin runtime = installation.database().runtime();
     assertEquals(
         "0",
         AuditTrailCheckCommand.run(
@@ -138,7 +122,7 @@ class ReleasedDatabaseTest {
             runtime.user(),
             runtime.password(),
             "",
-            ReleasedDatabase.FOLDER.resolve("heads").toString()));
+            Release.DECEMBER_18.heads().toString()));
   }
 
   private static CaseSnapshot expected(JsonNode known) {

@@ -1,12 +1,16 @@
 package org.candour.deploy.audittrail;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +29,9 @@ import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.ListRows;
 import org.candour.application.store.ReadKind;
+import org.candour.deploy.ApplicationTools;
+import org.candour.deploy.demo.DemoFixture;
+import org.candour.deploy.tools.ApplicationEntryPoint;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
@@ -37,11 +44,14 @@ import org.candour.proof.VerificationReport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs on the embedded database, with data that the service itself wrote. */
 @DisplayName("The audit trail that the service writes")
-class AuditTrailIT {
+@Tag("database")
+class AuditTrailTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
   private static final TenantUser TEAM = new TenantUser(MK, new PersonId("grace-adeyemi"));
 
@@ -52,8 +62,8 @@ class AuditTrailIT {
   private static CaseExportService exports;
 
   @BeforeAll
-  static void create_the_demo_cases() throws IOException {
-    ground = DemoStoreFixture.create();
+  static void create_the_demo_cases() throws Exception {
+    ground = DemoStoreFixture.on(DemoFixture.copyOfAll());
     store = ground.store();
     casework = ground.casework();
     heads = ground.heads();
@@ -81,11 +91,13 @@ class AuditTrailIT {
             partnership ->
                 assertEquals(Optional.empty(), heads.signIfChanged(partnership).refused()));
     assertEquals("0", ground.verified(""));
+    assertEquals("2", ground.verified("no-such-partnership"));
   }
 
   @Test
+  @Tag("long")
   void verifies_in_a_seeded_partnership_of_several_slices_while_it_grows() throws SQLException {
-    PartnershipId seeded = new PartnershipId("seeded-" + System.nanoTime() % 1_000_000_000);
+    PartnershipId seeded = new PartnershipId("seeded");
     // a case with no erasures, because erased values cannot be copied
     String model =
         casework.lists().cases(TEAM, "", 1).rows().stream()
@@ -120,7 +132,7 @@ class AuditTrailIT {
     int cases = 0;
     int byBodies = 0;
     int decisions = 0;
-    for (TenantUser user : people()) {
+    for (TenantUser user : Boolean.getBoolean("candour.test.whole") ? people() : List.of(TEAM)) {
       for (ListRows.CaseRow row : casework.lists().cases(user, "", 1).rows()) {
         CaseExportService.Download file = exports.ofCase(user, row.reference()).orElseThrow();
         VerificationReport checked = ground.check(file, user.partnership());
@@ -154,6 +166,22 @@ class AuditTrailIT {
       }
     }
     assertTrue(cases >= 4 && decisions >= 2 && byBodies >= 1, cases + " " + decisions);
+  }
+
+  @Test
+  void verifies_in_an_exported_file_unless_it_is_cut_short(@TempDir Path folder) throws Exception {
+    String reference = ground.refer(TEAM, "Hester Quince").reference();
+    byte[] export = exports.ofCase(TEAM, reference).orElseThrow().content().array();
+    Path file = Files.write(folder.resolve("case.zip"), export);
+    String keys = ground.installation().heads().resolve("mk-together.keys").toString();
+    ApplicationTools tools = new ApplicationEntryPoint();
+
+    assertThat(tools.verifyFiles(List.of(file.toString()))).isZero();
+    assertThat(tools.verifyFiles(List.of("--keys", keys, file.toString()))).isZero();
+    Files.write(file, Arrays.copyOf(export, export.length / 2));
+    assertThat(tools.verifyFiles(List.of(file.toString()))).isNotZero();
+    Files.delete(file);
+    assertThat(tools.verifyFiles(List.of(file.toString()))).isEqualTo(2);
   }
 
   @Test

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +25,7 @@ import org.candour.application.command.PersonCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.BodyView;
 import org.candour.application.people.PeopleView;
+import org.candour.deploy.demo.DemoFixture;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryBasis;
@@ -37,15 +37,16 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.proof.VerificationReport;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs on the embedded database and searches every column of every table. */
 @DisplayName("Erased data is gone, and the audit trail still verifies")
-class ErasureIT {
-  /** Not the duty that ApiIT expects to be outstanding: the two classes may share a database. */
+@Tag("database")
+class ErasedDataTest {
   private static final String DUTY = "scrutiny-exercise";
 
   private static final PartnershipId MK = new PartnershipId("mk-together");
@@ -53,17 +54,17 @@ class ErasureIT {
   private static final String NAME = "Zebedee Quillfeather";
   private static final String REASON = "Erasure granted on 3 March.";
 
-  private static DemoStoreFixture ground;
-  private static Casework casework;
+  private DemoStoreFixture ground;
+  private Casework casework;
 
-  @BeforeAll
-  static void create_the_demo_cases() throws IOException {
-    ground = DemoStoreFixture.create();
+  @BeforeEach
+  void create_the_demo_cases() throws Exception {
+    ground = DemoStoreFixture.on(DemoFixture.copyOf(MK.value()));
     casework = ground.casework();
   }
 
-  @AfterAll
-  static void close() {
+  @AfterEach
+  void close() {
     ground.close();
   }
 
@@ -166,16 +167,16 @@ class ErasureIT {
         2, named(casework.cases().view(TEAM, view.reference()).orElseThrow(), other).size());
   }
 
-  private static long replies(String reference) throws SQLException {
+  private long replies(String reference) throws SQLException {
     return ground.count("select count(*) from reply where body = '" + reference + "'");
   }
 
   /** Returns the partnership's people and the last sequence number of their journal. */
-  private static PeopleView people() {
+  private PeopleView people() {
     return casework.people().view(TEAM, Optional.empty()).orElseThrow();
   }
 
-  private static PeopleView named(PersonId person, String name) {
+  private PeopleView named(PersonId person, String name) {
     return done(
         casework
             .people()
@@ -185,7 +186,7 @@ class ErasureIT {
                 keyed("name-" + System.nanoTime())));
   }
 
-  private static List<ErasureCommand.Erase.Answer> namesOf(PersonId person) {
+  private List<ErasureCommand.Erase.Answer> namesOf(PersonId person) {
     return casework.auditTrail().ofPartnership(TEAM).orElseThrow().entries().stream()
         .filter(
             e -> e.what() instanceof PersonNamed personNamed && personNamed.person().equals(person))
@@ -231,7 +232,7 @@ class ErasureIT {
   }
 
   /** Returns a user of the partnership who is not in the business unit. */
-  private static TenantUser other() {
+  private TenantUser other() {
     return ground
         .everybody()
         .filter(w -> w.partnership().equals(MK))
@@ -303,7 +304,7 @@ class ErasureIT {
   private static CommandOptions reported(int daysAgo) {
     return new CommandOptions(
         EntryBasis.REPORT,
-        Optional.of(new OnDate(LocalDate.now(LondonTime.LONDON).minusDays(daysAgo))),
+        Optional.of(new OnDate(LondonTime.dayOf(DemoFixture.START).minusDays(daysAgo))),
         Optional.empty(),
         Optional.empty(),
         Optional.of("duty-" + System.nanoTime()));

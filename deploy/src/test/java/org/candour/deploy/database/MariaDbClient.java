@@ -1,0 +1,32 @@
+package org.candour.deploy.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs SQL scripts with the bundled command-line client. */
+final class MariaDbClient {
+  private MariaDbClient() {}
+
+  static ProcessBuilder command(String... options) {
+    Path program = TestDataDirectories.PROGRAMS.resolve("bin/mariadb").toAbsolutePath();
+    ProcessBuilder command = new ProcessBuilder(program.toString(), "--no-defaults", "--skip-ssl");
+    command.command().addAll(List.of(options));
+    return command.redirectErrorStream(true);
+  }
+
+  static void run(ProcessBuilder command, InputStream sql)
+      throws IOException, InterruptedException {
+    Process client = command.start();
+    try (OutputStream input = client.getOutputStream()) {
+      sql.transferTo(input);
+    }
+    String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(client.waitFor()).as(output).isZero();
+  }
+}

@@ -1,0 +1,105 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.candour.application.Casework;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.publication.PublicPageService;
+import org.candour.application.publication.PublicationService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.deploy.database.TestDatabase;
+import org.candour.proof.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Test fixture: the services on a private copy of the demo, on Wednesday 10 June 2026. The demo is
+ * seeded once for each process.
+ */
+public final class DemoFixture implements AutoCloseable {
+  /** Where the clock of each copy starts. It gains a millisecond whenever it is read. */
+  public static final Instant START = Instant.parse("2026-06-10T09:10:00Z");
+
+  private static final Instant SEEDED = Instant.parse("2026-06-10T09:00:00Z");
+  private static @Nullable TestDatabase original;
+
+  public final InstallationFixture installation;
+  public final InstantSource clock;
+  public final ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+  public final Casework casework;
+  final FileStorageConfig storage =
+      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+  final AttachmentService attachments;
+  final PackWorkTrigger packTrigger = new PackWorkTrigger();
+  final PackService packs;
+  final PublicationService publications;
+  final PublicPageService publicPage;
+  final PartnershipProvisioner provisioner;
+  final DemoSeeder seeder;
+
+  private final AtomicLong millis = new AtomicLong();
+
+  /** Creates the services without seeding. */
+  DemoFixture(InstallationFixture installation, Instant start) {
+    this.installation = installation;
+    Store store = installation.store();
+    clock = () -> start.plusMillis(millis.getAndIncrement());
+    casework = new Casework(store, cache, clock, storage);
+    attachments = new AttachmentService(store, cache, clock, storage);
+    packs = new PackService(store, cache, clock, storage, packTrigger);
+    publications = new PublicationService(store, cache, clock, storage);
+    publicPage = new PublicPageService(store, cache, clock, storage);
+    provisioner = new PartnershipProvisioner(store, InstallationFixture.TEXTS, clock);
+    seeder =
+        new DemoSeeder(
+            null,
+            provisioner,
+            casework,
+            new DemoDocumentGenerator(attachments, packs, publications, publicPage),
+            clock);
+  }
+
+  /** Copies every bundled partnership. */
+  public static DemoFixture copyOfAll() throws Exception {
+    return copyOf(InstallationFixture.TEXTS.bundled().keySet().toArray(String[]::new));
+  }
+
+  public static DemoFixture copyOf(String... partnerships) throws Exception {
+    TestDatabase database = TestDatabase.migrated();
+    database.copyFrom(original(), List.of(partnerships));
+    return new DemoFixture(InstallationFixture.on(database), START);
+  }
+
+  private static synchronized TestDatabase original() throws Exception {
+    if (original == null) {
+      // The database stays open, so that no test reuses it.
+      InstallationFixture installation = InstallationFixture.create();
+      assertThat(new DemoFixture(installation, SEEDED).seeder.open())
+          .as("scripts that stopped early")
+          .isEmpty();
+      installation.store().close();
+      original = installation.database();
+    }
+    return original;
+  }
+
+  void advance(Duration time) {
+    millis.addAndGet(time.toMillis());
+  }
+
+  @Override
+  public void close() {
+    installation.close();
+  }
+}

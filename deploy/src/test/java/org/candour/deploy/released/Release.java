@@ -1,0 +1,61 @@
+package org.candour.deploy.released;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.deploy.database.TestDatabase;
+
+/** A release whose stored data every later release must open. Never change its files. */
+public enum Release {
+  DECEMBER_18("2026-12-18", "2026-12-18"),
+  DECEMBER_26("2026-12-26", "2026-12-25"),
+  DECEMBER_29("2026-12-29", "2026-12-26");
+
+  private final String day;
+  private final String apiVersion;
+
+  Release(String day, String apiVersion) {
+    this.day = day;
+    this.apiVersion = apiVersion;
+  }
+
+  /** The releases that left files, a backup, an export and an {@code expected.json}. */
+  static List<Release> withBackups() {
+    return Stream.of(values()).filter(release -> release != DECEMBER_18).toList();
+  }
+
+  String apiVersion() {
+    return apiVersion;
+  }
+
+  Instant endOfDay() {
+    return Instant.parse(day + "T23:59:00Z");
+  }
+
+  Path folder() {
+    return Path.of("src/test/resources/released", day);
+  }
+
+  public Path dump() {
+    return folder().resolve("database.sql.gz");
+  }
+
+  public Path heads() {
+    return folder().resolve("heads");
+  }
+
+  JsonNode readJson(String file) throws IOException {
+    return new ObjectMapper().readTree(folder().resolve(file).toFile());
+  }
+
+  /** Loads its database without migrating it. */
+  public TestDatabase loadDatabase() throws IOException, InterruptedException {
+    TestDatabase database = TestDatabase.withoutTables();
+    database.load(dump());
+    return database;
+  }
+}

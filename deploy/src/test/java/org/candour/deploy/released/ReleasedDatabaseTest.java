@@ -1,0 +1,155 @@
+package org.candour.deploy.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.request.ListRows;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.application.store.StoredEntry;
+import org.candour.config.BundledFrameworks;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.tools.ApplicationEntryPoint;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Migrates and reads each database without a server. Migrating also fails if a released migration
+ * was edited, because the database holds its checksum.
+ */
+@Tag("database")
+@DisplayName("The database of an earlier release")
+class ReleasedDatabaseTest {
+  private static final Pattern FILE_URL =
+      Pattern.compile(
+          "/api/partnerships/(?<partnership>[^/]+)/"
+              + "(cases/(?<reference>[^/]+)|bodies/(?<body>[^/]+)/meetings/(?<meeting>[^/]+))"
+              + "(/files|/business/(?<item>[^/]+)/papers)/(?<file>[^/]+)");
+
+  @ParameterizedTest
+  @MethodSource("org.candour.deploy.released.Release#withBackups")
+  void opens_with_its_cases_files_and_signed_heads(Release release) throws Exception {
+    JsonNode expected = release.readJson("expected.json");
+    try (InstallationFixture installation =
+        InstallationFixture.on(release.loadDatabase().migrate())) {
+      assertThat(
+              new ApplicationEntryPoint()
+                  .verifyPartnerships(
+                      installation.database().runtime(), List.of(), release.heads()))
+          .as("exit code of verify")
+          .isZero();
+
+      Store store = installation.store();
+      ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+      Casework casework = new Casework(store, cache, release::endOfDay);
+      for (Map.Entry<String, JsonNode> reader : expected.get("read as").properties()) {
+        verifyCases(
+            store,
+            casework,
+            user(reader.getKey(), reader.getValue()),
+            expected.get("cases").get(reader.getKey()));
+      }
+      expected.get("found").forEach(search -> verifySearch(casework, search));
+
+      FileKeys keys = FileKeys.read(release.folder().resolve("files.key"));
+      AttachmentService attachments =
+          new AttachmentService(store, cache, release::endOfDay, FileStorageConfig.of(keys));
+      for (JsonNode file : expected.get("files")) {
+        verifyFile(attachments, file);
+      }
+      verifyFrameworksAreUnchanged(store);
+    }
+  }
+
+  private static void verifyCases(
+      Store store, Casework casework, TenantUser reader, JsonNode cases) {
+    for (Map.Entry<String, JsonNode> expected : cases.properties()) {
+      String reference = expected.getKey();
+      CaseView view =
+          casework
+              .cases()
+              .view(reader, reference)
+              .orElseThrow(() -> new AssertionError(reference + " does not open"));
+      List<StoredEntry> entries =
+          store.inTransaction(tx -> tx.journals().of(reader.partnership(), view.id()));
+
+      assertThat(entries)
+          .as(reference)
+          .map(StoredEntry::kind)
+          .isEqualTo(ExpectedData.texts(expected.getValue().get("kinds")));
+      assertThat(entries)
+          .as(reference)
+          .map(entry -> entry.hash().hex())
+          .endsWith(expected.getValue().get("hash").asText());
+      assertThat(view.assessment().reviews()).as(reference).isNotEmpty();
+    }
+  }
+
+  private static void verifySearch(Casework casework, JsonNode search) {
+    TenantUser user = user(search.get("in").asText(), search.get("as"));
+    assertThat(casework.lists().find(user, search.get("text").asText(), 1).rows())
+        .as(search.toString())
+        .map(ListRows.CaseRow::reference)
+        .isEqualTo(ExpectedData.texts(search.get("cases")));
+  }
+
+  private static void verifyFile(AttachmentService attachments, JsonNode file) throws IOException {
+    Matcher url = FILE_URL.matcher(file.get("get").asText());
+    assertThat(url.matches()).as(file.toString()).isTrue();
+    AttachmentTarget target =
+        url.group("reference") != null
+            ? new AttachmentTarget.InCase(url.group("reference"))
+            : new AttachmentTarget.AtMeeting(
+                url.group("body"), url.group("meeting"), Optional.ofNullable(url.group("item")));
+    var opened =
+        attachments.open(user(url.group("partnership"), file.get("as")), target, url.group("file"));
+
+    assertThat(opened.isPresent()).as("opens: %s", file).isEqualTo(file.has("sha256"));
+    if (opened.isPresent()) {
+      ByteArrayOutputStream content = new ByteArrayOutputStream();
+      opened.get().writeTo(content);
+      assertThat(ByteString.of(content.toByteArray()).sha256().hex())
+          .as(url.group())
+          .isEqualTo(file.get("sha256").asText());
+    }
+  }
+
+  /** Each bundled partnership was opened on the version that the release shipped. */
+  private static void verifyFrameworksAreUnchanged(Store store) {
+    for (PartnershipId partnership : BundledFrameworks.partnerships()) {
+      store.inTransaction(tx -> tx.partnerships().frameworks(partnership)).stream()
+          .findFirst()
+          .ifPresent(
+              shipped ->
+                  assertThat(
+                          ByteString.of(BundledFrameworks.text(partnership, shipped.version()))
+                              .sha256()
+                              .hex())
+                      .as("released version %d of %s", shipped.version(), partnership)
+                      .isEqualTo(shipped.text().sha256().hex()));
+    }
+  }
+
+  private static TenantUser user(String partnership, JsonNode person) {
+    return new TenantUser(new PartnershipId(partnership), new PersonId(person.asText()));
+  }
+}
