@@ -31,7 +31,7 @@ final class SharedDatabaseServer {
     try (DataDirectory home = DataDirectory.acquire(HOME)) {
       EmbeddedDatabase server = EmbeddedDatabase.start(TestDataDirectories.PROGRAMS, home);
       administer(
-          "set global innodb_flush_log_at_trx_commit = 0, sync_frm = 0, innodb_file_per_table = 0,"
+          "set global innodb_flush_log_at_trx_commit = 0, sync_frm = 0, innodb_compression_level = 1,"
               + " innodb_stats_persistent = 0;");
       return server;
     } catch (StartupException e) {
