@@ -1,5 +1,7 @@
 package org.candour.deploy.admin;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.CAT;
@@ -41,15 +43,13 @@ import org.junit.jupiter.api.Test;
 class PolicyApprovalTest {
   private static final LocalDate TOMORROW = LocalDate.of(2026, 12, 22);
 
-  private static InstallationFixture own;
+  private InstallationFixture own;
 
-  @BeforeAll
-  static void start() throws Exception {
+  @BeforeEach void start() throws Exception {
     own = InstallationFixture.create();
   }
 
-  @AfterAll
-  static void stop() {
+  @AfterEach void stop() {
     own.close();
   }
 
@@ -119,7 +119,7 @@ class PolicyApprovalTest {
   @Test
   void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
     PolicyEditingFixture office =
-        PolicyEditingFixture.open(own, "dudley", "dudley-council", "business-manager");
+        PolicyEditingFixture.begun(own, "northshire");
     DraftView draft = office.renamed();
     String past = refused(office.sent(draft, LocalDate.of(2026, 12, 20)));
     assertTrue(past.contains("must be today or later"), past);
@@ -246,7 +246,7 @@ class PolicyApprovalTest {
   @Test
   void with_a_warning_where_a_later_version_would_undo_it() {
     PolicyEditingFixture office =
-        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
+        PolicyEditingFixture.begun(own, "northshire");
     DraftView big = office.renamed();
     VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
     done(

@@ -55,7 +55,7 @@ public final class TestDatabase implements AutoCloseable {
         Objects.requireNonNullElseGet(REUSABLE.poll(), () -> withoutTables().migrate().schema);
     TestDatabase database =
         new TestDatabase(SharedDatabaseServer.get(), schema, () -> REUSABLE.add(schema));
-    database.truncate();
+    database.deleteRows();
     return database;
   }
 
@@ -124,18 +124,10 @@ public final class TestDatabase implements AutoCloseable {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("set foreign_key_checks = 0");
-      for (Map.Entry<String, List<String>> table : columnsByTable(statement).entrySet()) {
-        if (table.getValue().contains("partnership")) {
-          // "select *" would leave out invisible columns
-          statement.execute(
-              "insert into %1$s (`%2$s`) select `%2$s` from %3$s.%1$s where partnership in ('%4$s')"
-                  .formatted(
-                      table.getKey(),
-                      String.join("`, `", table.getValue()),
-                      source.schema,
-                      String.join("', '", partnerships)));
-        }
-      }
+for (Table table : tables(statement)) { if (table.columns().contains("`partnership`")) {
+// MariaDB 11.4.5 refuses a column list here if the table has a trigger.
+String select = table.hasInvisibleColumns() ? "(%1$s) select %1$s".formatted(table.columns()) : "select *";
+statement.execute("insert into %1$s %2$s from %3$s.%1$s where partnership in ('%4$s')".formatted(table.name(), select, source.schema, String.join("', '", partnerships))); } }
     }
   }
 
@@ -144,45 +136,32 @@ public final class TestDatabase implements AutoCloseable {
     Map<String, String> checksums = new TreeMap<>();
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
-      for (String table : columnsByTable(statement).keySet()) {
-        try (ResultSet row = statement.executeQuery("checksum table " + table)) {
+      for (Table table : tables(statement)) {
+        try (ResultSet row = statement.executeQuery("checksum table " + table.name())) {
           row.next();
-          checksums.put(table, row.getString(2));
+          checksums.put(table.name(), row.getString(2));
         }
       }
     }
     return checksums;
   }
 
-  /** Unlike deleting, truncating does not fire the triggers of append-only tables. */
-  private void truncate() throws SQLException {
-    try (Connection connection = connect();
-        Statement statement = connection.createStatement()) {
-      statement.execute("set foreign_key_checks = 0");
-      for (String table : columnsByTable(statement).keySet()) {
-        try (ResultSet rows = statement.executeQuery("select 1 from " + table + " limit 1")) {
-          if (rows.next()) {
-            statement.execute("truncate table " + table);
-          }
-        }
-      }
-    }
-  }
+private void deleteRows() throws SQLException {
+try (Connection connection = connect(); Statement statement = connection.createStatement()) {
+statement.execute("set foreign_key_checks = 0");
+for (Table table : tables(statement)) { try { statement.execute("delete from " + table.name()); } catch (SQLException appendOnly) {
+statement.execute("truncate table " + table.name()); // slower, but fires no trigger
+} } } }
 
-  private static Map<String, List<String>> columnsByTable(Statement statement) throws SQLException {
-    Map<String, List<String>> columns = new TreeMap<>();
-    try (ResultSet rows =
-        statement.executeQuery(
-            "select table_name, column_name from information_schema.columns"
-                + " where table_schema = database() and table_name <> 'flyway_schema_history'")) {
-      while (rows.next()) {
-        columns
-            .computeIfAbsent(rows.getString(1), table -> new ArrayList<>())
-            .add(rows.getString(2));
-      }
-    }
-    return columns;
-  }
+private record Table(String name, String columns, boolean hasInvisibleColumns) {}
+
+private static List<Table> tables(Statement statement) throws SQLException {
+List<Table> tables = new ArrayList<>();
+try (ResultSet rows = statement.executeQuery("select table_name, group_concat('`', column_name, '`'), max(extra like '%invisible%')"
++ " from information_schema.columns where table_schema = database()"
++ " and table_name <> 'flyway_schema_history' group by table_name")) {
+while (rows.next()) { tables.add(new Table(rows.getString(1), rows.getString(2), rows.getBoolean(3))); } }
+return tables; }
 
   @Override
   public void close() {

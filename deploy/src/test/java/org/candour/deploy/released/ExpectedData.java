@@ -46,7 +46,7 @@ final class ExpectedData {
       softly
           .assertThat(service.readJson(reader, path).path("total").asInt())
           .as(path)
-          .isEqualTo(cases.getValue().size());
+          .isEqualTo(listed(partnership, cases.getValue()).size());
       for (Map.Entry<String, JsonNode> stored : cases.getValue().properties()) {
         String reference = stored.getKey();
         JsonNode journal = service.readJson(reader, path + "/" + reference + "/journal");
@@ -63,6 +63,9 @@ final class ExpectedData {
       }
     }
   }
+
+/** The case list leaves out matters, whose references begin with their type, not the partnership. */
+static List<String> listed(String partnership, JsonNode cases) { return cases.propertyStream().map(Map.Entry::getKey).filter(reference -> reference.regionMatches(true, 0, partnership, 0, 2)).toList(); }
 
   private void verifyFiles() throws IOException, InterruptedException {
     for (JsonNode file : requests("files")) {

@@ -1,5 +1,6 @@
 package org.candour.deploy.released;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,7 +31,8 @@ class ReleasedDataIT {
     run("restore", release.folder().resolve("backup").toString(), release.folder().toString());
     try (TestDatabase migrated = release.loadDatabase().migrate()) {
       Map<String, String> tables = migrated.checksums();
-      tables.remove("restored");
+      // A restore records itself, and jobs renewed their leases between the backup and the dump.
+tables.keySet().removeAll(Set.of("restored", "lease"));
       assertThat(database.checksums()).containsAllEntriesOf(tables);
     }
     try (ReleasedService service = new ReleasedService(release, home, database)) {

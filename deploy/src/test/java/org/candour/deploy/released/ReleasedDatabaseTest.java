@@ -1,5 +1,6 @@
 package org.candour.deploy.released;
 
+import org.candour.domain.journal.JournalEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -60,7 +61,7 @@ class ReleasedDatabaseTest {
 
       Store store = installation.store();
       ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-      Casework casework = new Casework(store, cache, release::endOfDay);
+      FileStorageConfig storage = FileStorageConfig.of(FileKeys.read(release.folder().resolve("files.key"))); Casework casework = new Casework(store, cache, release::endOfDay, storage);
       for (Map.Entry<String, JsonNode> reader : expected.get("read as").properties()) {
         verifyCases(
             store,
@@ -70,9 +71,8 @@ class ReleasedDatabaseTest {
       }
       expected.get("found").forEach(search -> verifySearch(casework, search));
 
-      FileKeys keys = FileKeys.read(release.folder().resolve("files.key"));
       AttachmentService attachments =
-          new AttachmentService(store, cache, release::endOfDay, FileStorageConfig.of(keys));
+          new AttachmentService(store, cache, release::endOfDay, storage);
       for (JsonNode file : expected.get("files")) {
         verifyFile(attachments, file);
       }
@@ -81,7 +81,7 @@ class ReleasedDatabaseTest {
   }
 
   private static void verifyCases(
-      Store store, Casework casework, TenantUser reader, JsonNode cases) {
+      Store store, Casework casework, TenantUser reader, JsonNode cases) { assertThat(casework.lists().cases(reader, "", 1).rows()).map(ListRows.CaseRow::reference).containsExactlyInAnyOrderElementsOf(ExpectedData.listed(reader.partnership().value(), cases));
     for (Map.Entry<String, JsonNode> expected : cases.properties()) {
       String reference = expected.getKey();
       CaseView view =
@@ -89,8 +89,9 @@ class ReleasedDatabaseTest {
               .cases()
               .view(reader, reference)
               .orElseThrow(() -> new AssertionError(reference + " does not open"));
-      List<StoredEntry> entries =
-          store.inTransaction(tx -> tx.journals().of(reader.partnership(), view.id()));
+      // The sample lists what this reader sees, which leaves out a scrutineer's drafts.
+List<Long> visible = view.history().stream().map(JournalEntry::place).toList();
+List<StoredEntry> entries = store.inTransaction(tx -> tx.journals().of(reader.partnership(), view.id())).stream().filter(entry -> visible.contains(entry.place())).toList();
 
       assertThat(entries)
           .as(reference)
