@@ -1,5 +1,6 @@
 package org.candour.deploy.released;
 
+import org.candour.engine.audit.AuditAnswer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -108,11 +109,9 @@ static List<String> listed(String partnership, JsonNode cases) { return cases.pr
                   verifyContains(
                       actual.path(field.getKey()), field.getValue(), at + "/" + field.getKey()));
     } else if (wanted.isArray()) {
-      // A restore records itself at the end of each partnership's journal.
-      boolean restored =
-          actual.path(actual.size() - 1).path("kind").asText().equals("database-restored");
+boolean added = isAddedByService(actual.path(actual.size() - 1));
       softly
-          .assertThat(actual.size() - (restored ? 1 : 0))
+          .assertThat(actual.size() - (added ? 1 : 0))
           .as("size of " + at)
           .isEqualTo(wanted.size());
       for (int index = 0; index < wanted.size(); index++) {
@@ -122,6 +121,9 @@ static List<String> listed(String partnership, JsonNode cases) { return cases.pr
       softly.assertThat(actual.toString()).as(at).isEqualTo(wanted.toString());
     }
   }
+
+/** A restore records itself at the end of a journal, and every scale of grades ends with a built-in one. The samples list neither. */
+private static boolean isAddedByService(JsonNode lastItem) { return lastItem.path("kind").asText().equals("database-restored") || lastItem.path("grade").asText().equals(AuditAnswer.NO_INFORMATION); }
 
   private void verifyDocuments() throws IOException, InterruptedException {
     for (JsonNode document : requests("documents")) {
