@@ -1,7 +1,5 @@
 package org.candour.deploy.admin;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.CAT;
@@ -32,8 +30,8 @@ import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,11 +43,13 @@ class PolicyApprovalTest {
 
   private InstallationFixture own;
 
-  @BeforeEach void start() throws Exception {
+  @BeforeEach
+  void start() throws Exception {
     own = InstallationFixture.create();
   }
 
-  @AfterEach void stop() {
+  @AfterEach
+  void stop() {
     own.close();
   }
 
@@ -118,8 +118,7 @@ class PolicyApprovalTest {
 
   @Test
   void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.begun(own, "northshire");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
     DraftView draft = office.renamed();
     String past = refused(office.sent(draft, LocalDate.of(2026, 12, 20)));
     assertTrue(past.contains("must be today or later"), past);
@@ -245,8 +244,7 @@ class PolicyApprovalTest {
 
   @Test
   void with_a_warning_where_a_later_version_would_undo_it() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.begun(own, "northshire");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
     DraftView big = office.renamed();
     VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
     done(

@@ -1,6 +1,5 @@
 package org.candour.deploy.admin;
 
-import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -55,7 +54,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("database")
 @DisplayName("A sandbox")
@@ -115,9 +114,14 @@ class SandboxTest {
         .orElseThrow();
   }
 
-  static List<String> partnerships() { return Boolean.getBoolean("candour.test.whole") ? List.of("dudley", "kent", "mk-together", "stockport") : List.of("kent"); }
+  static List<String> partnerships() {
+    return Boolean.getBoolean("candour.test.whole")
+        ? List.of("dudley", "kent", "mk-together", "stockport")
+        : List.of("kent");
+  }
 
-@ParameterizedTest @MethodSource("partnerships")
+  @ParameterizedTest
+  @MethodSource("partnerships")
   void has_a_holder_for_nearly_every_post_and_seat(String partnership) {
     PartnershipId sandbox = done(sandboxing().begin(hannah(partnership)));
     assertTrue(sandbox.value().startsWith(partnership + "-sandbox"), sandbox.value());

@@ -132,8 +132,13 @@ class AuditTrailTest {
     int cases = 0;
     int byBodies = 0;
     int decisions = 0;
-    boolean whole = Boolean.getBoolean("candour.test.whole"); for (TenantUser user : whole ? people() : List.of(TEAM)) {
-      List<ListRows.CaseRow> rows = whole ? casework.lists().cases(user, "", 1).rows() : casework.lists().find(user, "Dennis Harcourt", 1).rows(); for (ListRows.CaseRow row : rows) {
+    boolean whole = Boolean.getBoolean("candour.test.whole");
+    for (TenantUser user : whole ? people() : List.of(TEAM)) {
+      List<ListRows.CaseRow> rows =
+          whole
+              ? casework.lists().cases(user, "", 1).rows()
+              : casework.lists().find(user, "Dennis Harcourt", 1).rows();
+      for (ListRows.CaseRow row : rows) {
         CaseExportService.Download file = exports.ofCase(user, row.reference()).orElseThrow();
         VerificationReport checked = ground.check(file, user.partnership());
         assertEquals(List.of(), checked.faults(), row.reference());
@@ -165,7 +170,9 @@ class AuditTrailTest {
         }
       }
     }
-    assertTrue(cases >= (whole ? 4 : 1) && decisions >= (whole ? 2 : 1) && byBodies >= 1, cases + " " + decisions);
+    assertTrue(
+        cases >= (whole ? 4 : 1) && decisions >= (whole ? 2 : 1) && byBodies >= 1,
+        cases + " " + decisions);
   }
 
   @Test

@@ -24,9 +24,15 @@ final class MariaDbClient {
       throws IOException, InterruptedException {
     Process client = command.start();
     try (OutputStream input = client.getOutputStream()) {
-      sql.transferTo(input); } catch (IOException e) { throw new IOException(outputOf(client), e); }
+      sql.transferTo(input);
+    } catch (IOException e) {
+      throw new IOException(outputOf(client), e);
+    }
     String output = outputOf(client);
     assertThat(client.waitFor()).as(output).isZero();
   }
 
-private static String outputOf(Process client) throws IOException { return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8); }}
+  private static String outputOf(Process client) throws IOException {
+    return new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+}

@@ -124,10 +124,19 @@ public final class TestDatabase implements AutoCloseable {
     try (Connection connection = connect();
         Statement statement = connection.createStatement()) {
       statement.execute("set foreign_key_checks = 0");
-for (Table table : tables(statement)) { if (table.columns().contains("`partnership`")) {
-// MariaDB 11.4.5 refuses a column list here if the table has a trigger.
-String select = table.hasInvisibleColumns() ? "(%1$s) select %1$s".formatted(table.columns()) : "select *";
-statement.execute("insert into %1$s %2$s from %3$s.%1$s where partnership in ('%4$s')".formatted(table.name(), select, source.schema, String.join("', '", partnerships))); } }
+      for (Table table : tables(statement)) {
+        if (table.columns().contains("`partnership`")) {
+          // MariaDB 11.4.5 refuses a column list here if the table has a trigger.
+          String select =
+              table.hasInvisibleColumns()
+                  ? "(%1$s) select %1$s".formatted(table.columns())
+                  : "select *";
+          statement.execute(
+              "insert into %1$s %2$s from %3$s.%1$s where partnership in ('%4$s')"
+                  .formatted(
+                      table.name(), select, source.schema, String.join("', '", partnerships)));
+        }
+      }
     }
   }
 
@@ -146,22 +155,35 @@ statement.execute("insert into %1$s %2$s from %3$s.%1$s where partnership in ('%
     return checksums;
   }
 
-private void deleteRows() throws SQLException {
-try (Connection connection = connect(); Statement statement = connection.createStatement()) {
-statement.execute("set foreign_key_checks = 0");
-for (Table table : tables(statement)) { try { statement.execute("delete from " + table.name()); } catch (SQLException appendOnly) {
-statement.execute("truncate table " + table.name()); // slower, but fires no trigger
-} } } }
+  private void deleteRows() throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute("set foreign_key_checks = 0");
+      for (Table table : tables(statement)) {
+        try {
+          statement.execute("delete from " + table.name());
+        } catch (SQLException appendOnly) {
+          statement.execute("truncate table " + table.name()); // slower, but fires no trigger
+        }
+      }
+    }
+  }
 
-private record Table(String name, String columns, boolean hasInvisibleColumns) {}
+  private record Table(String name, String columns, boolean hasInvisibleColumns) {}
 
-private static List<Table> tables(Statement statement) throws SQLException {
-List<Table> tables = new ArrayList<>();
-try (ResultSet rows = statement.executeQuery("select table_name, group_concat('`', column_name, '`'), max(extra like '%invisible%')"
-+ " from information_schema.columns where table_schema = database()"
-+ " and table_name <> 'flyway_schema_history' group by table_name")) {
-while (rows.next()) { tables.add(new Table(rows.getString(1), rows.getString(2), rows.getBoolean(3))); } }
-return tables; }
+  private static List<Table> tables(Statement statement) throws SQLException {
+    List<Table> tables = new ArrayList<>();
+    try (ResultSet rows =
+        statement.executeQuery(
+            "select table_name, group_concat('`', column_name, '`'), max(extra like '%invisible%')"
+                + " from information_schema.columns where table_schema = database()"
+                + " and table_name <> 'flyway_schema_history' group by table_name")) {
+      while (rows.next()) {
+        tables.add(new Table(rows.getString(1), rows.getString(2), rows.getBoolean(3)));
+      }
+    }
+    return tables;
+  }
 
   @Override
   public void close() {

@@ -1,6 +1,5 @@
 package org.candour.deploy.demo;
 
-
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;

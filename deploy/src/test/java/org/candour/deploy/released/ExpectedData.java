@@ -1,6 +1,5 @@
 package org.candour.deploy.released;
 
-import org.candour.engine.audit.AuditAnswer;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.assertj.core.api.SoftAssertions;
+import org.candour.engine.audit.AuditAnswer;
 import org.candour.proof.ByteString;
 
 /** Compares a running service with the {@code expected.json} of a release. */
@@ -65,8 +65,16 @@ final class ExpectedData {
     }
   }
 
-/** The case list leaves out matters, whose references begin with their type, not the partnership. */
-static List<String> listed(String partnership, JsonNode cases) { return cases.propertyStream().map(Map.Entry::getKey).filter(reference -> reference.regionMatches(true, 0, partnership, 0, 2)).toList(); }
+  /**
+   * The case list leaves out matters, whose references begin with their type, not the partnership.
+   */
+  static List<String> listed(String partnership, JsonNode cases) {
+    return cases
+        .propertyStream()
+        .map(Map.Entry::getKey)
+        .filter(reference -> reference.regionMatches(true, 0, partnership, 0, 2))
+        .toList();
+  }
 
   private void verifyFiles() throws IOException, InterruptedException {
     for (JsonNode file : requests("files")) {
@@ -109,7 +117,7 @@ static List<String> listed(String partnership, JsonNode cases) { return cases.pr
                   verifyContains(
                       actual.path(field.getKey()), field.getValue(), at + "/" + field.getKey()));
     } else if (wanted.isArray()) {
-boolean added = isAddedByService(actual.path(actual.size() - 1));
+      boolean added = isAddedByService(actual.path(actual.size() - 1));
       softly
           .assertThat(actual.size() - (added ? 1 : 0))
           .as("size of " + at)
@@ -122,8 +130,14 @@ boolean added = isAddedByService(actual.path(actual.size() - 1));
     }
   }
 
-/** A restore records itself at the end of a journal, and every scale of grades ends with a built-in one. The samples list neither. */
-private static boolean isAddedByService(JsonNode lastItem) { return lastItem.path("kind").asText().equals("database-restored") || lastItem.path("grade").asText().equals(AuditAnswer.NO_INFORMATION); }
+  /**
+   * A restore records itself at the end of a journal, and every scale of grades ends with a
+   * built-in one. The samples list neither.
+   */
+  private static boolean isAddedByService(JsonNode lastItem) {
+    return lastItem.path("kind").asText().equals("database-restored")
+        || lastItem.path("grade").asText().equals(AuditAnswer.NO_INFORMATION);
+  }
 
   private void verifyDocuments() throws IOException, InterruptedException {
     for (JsonNode document : requests("documents")) {

@@ -1,12 +1,12 @@
 package org.candour.deploy.released;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.launch.CommandRun;
@@ -32,7 +32,7 @@ class ReleasedDataIT {
     try (TestDatabase migrated = release.loadDatabase().migrate()) {
       Map<String, String> tables = migrated.checksums();
       // A restore records itself, and jobs renewed their leases between the backup and the dump.
-tables.keySet().removeAll(Set.of("restored", "lease"));
+      tables.keySet().removeAll(Set.of("restored", "lease"));
       assertThat(database.checksums()).containsAllEntriesOf(tables);
     }
     try (ReleasedService service = new ReleasedService(release, home, database)) {

@@ -1,6 +1,5 @@
 package org.candour.deploy.released;
 
-import org.candour.domain.journal.JournalEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,6 +24,7 @@ import org.candour.application.store.StoredEntry;
 import org.candour.config.BundledFrameworks;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.deploy.tools.ApplicationEntryPoint;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
@@ -61,7 +61,9 @@ class ReleasedDatabaseTest {
 
       Store store = installation.store();
       ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
-      FileStorageConfig storage = FileStorageConfig.of(FileKeys.read(release.folder().resolve("files.key"))); Casework casework = new Casework(store, cache, release::endOfDay, storage);
+      FileStorageConfig storage =
+          FileStorageConfig.of(FileKeys.read(release.folder().resolve("files.key")));
+      Casework casework = new Casework(store, cache, release::endOfDay, storage);
       for (Map.Entry<String, JsonNode> reader : expected.get("read as").properties()) {
         verifyCases(
             store,
@@ -81,7 +83,11 @@ class ReleasedDatabaseTest {
   }
 
   private static void verifyCases(
-      Store store, Casework casework, TenantUser reader, JsonNode cases) { assertThat(casework.lists().cases(reader, "", 1).rows()).map(ListRows.CaseRow::reference).containsExactlyInAnyOrderElementsOf(ExpectedData.listed(reader.partnership().value(), cases));
+      Store store, Casework casework, TenantUser reader, JsonNode cases) {
+    assertThat(casework.lists().cases(reader, "", 1).rows())
+        .map(ListRows.CaseRow::reference)
+        .containsExactlyInAnyOrderElementsOf(
+            ExpectedData.listed(reader.partnership().value(), cases));
     for (Map.Entry<String, JsonNode> expected : cases.properties()) {
       String reference = expected.getKey();
       CaseView view =
@@ -90,8 +96,11 @@ class ReleasedDatabaseTest {
               .view(reader, reference)
               .orElseThrow(() -> new AssertionError(reference + " does not open"));
       // The sample lists what this reader sees, which leaves out a scrutineer's drafts.
-List<Long> visible = view.history().stream().map(JournalEntry::place).toList();
-List<StoredEntry> entries = store.inTransaction(tx -> tx.journals().of(reader.partnership(), view.id())).stream().filter(entry -> visible.contains(entry.place())).toList();
+      List<Long> visible = view.history().stream().map(JournalEntry::place).toList();
+      List<StoredEntry> entries =
+          store.inTransaction(tx -> tx.journals().of(reader.partnership(), view.id())).stream()
+              .filter(entry -> visible.contains(entry.place()))
+              .toList();
 
       assertThat(entries)
           .as(reference)
