@@ -30,8 +30,8 @@ import org.candour.domain.journal.PolicyEvent;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,15 +41,15 @@ import org.junit.jupiter.api.Test;
 class PolicyApprovalTest {
   private static final LocalDate TOMORROW = LocalDate.of(2026, 12, 22);
 
-  private static InstallationFixture own;
+  private InstallationFixture own;
 
-  @BeforeAll
-  static void start() throws Exception {
-    own = InstallationFixture.start();
+  @BeforeEach
+  void start() throws Exception {
+    own = InstallationFixture.create();
   }
 
-  @AfterAll
-  static void stop() {
+  @AfterEach
+  void stop() {
     own.close();
   }
 
@@ -118,8 +118,7 @@ class PolicyApprovalTest {
 
   @Test
   void only_from_an_unused_future_date_and_an_upcoming_version_can_be_withdrawn() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.open(own, "dudley", "dudley-council", "business-manager");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
     DraftView draft = office.renamed();
     String past = refused(office.sent(draft, LocalDate.of(2026, 12, 20)));
     assertTrue(past.contains("must be today or later"), past);
@@ -245,8 +244,7 @@ class PolicyApprovalTest {
 
   @Test
   void with_a_warning_where_a_later_version_would_undo_it() {
-    PolicyEditingFixture office =
-        PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
+    PolicyEditingFixture office = PolicyEditingFixture.begun(own, "northshire");
     DraftView big = office.renamed();
     VersionView later = done(office.sent(big, LocalDate.of(2027, 3, 1)));
     done(

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("database")
 @DisplayName("A sandbox")
@@ -66,7 +66,7 @@ class SandboxTest {
 
   @BeforeAll
   static void start() throws Exception {
-    own = InstallationFixture.start();
+    own = InstallationFixture.create();
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             own.store(), InstallationFixture.TEXTS, InstantSource.fixed(NOW));
@@ -114,8 +114,14 @@ class SandboxTest {
         .orElseThrow();
   }
 
+  static List<String> partnerships() {
+    return Boolean.getBoolean("candour.test.whole")
+        ? List.of("dudley", "kent", "mk-together", "stockport")
+        : List.of("kent");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"dudley", "kent", "mk-together", "stockport"})
+  @MethodSource("partnerships")
   void has_a_holder_for_nearly_every_post_and_seat(String partnership) {
     PartnershipId sandbox = done(sandboxing().begin(hannah(partnership)));
     assertTrue(sandbox.value().startsWith(partnership + "-sandbox"), sandbox.value());

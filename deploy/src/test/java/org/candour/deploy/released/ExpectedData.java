@@ -1,14 +1,13 @@
 package org.candour.deploy.released;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.assertj.core.api.SoftAssertions;
+import org.candour.engine.audit.AuditAnswer;
 import org.candour.proof.ByteString;
 
 /** Compares a running service with the {@code expected.json} of a release. */
@@ -25,9 +24,9 @@ final class ExpectedData {
   }
 
   /** Checks every expectation about the given partnerships. */
-  static void verify(Path release, ReleasedService service, Predicate<String> partnerships)
+  static void verify(Release release, ReleasedService service, Predicate<String> partnerships)
       throws IOException, InterruptedException {
-    JsonNode expected = new ObjectMapper().readTree(release.resolve("expected.json").toFile());
+    JsonNode expected = release.readJson("expected.json");
     ExpectedData data = new ExpectedData(expected, service, partnerships);
     data.verifyCases();
     data.verifyFiles();
@@ -48,7 +47,7 @@ final class ExpectedData {
       softly
           .assertThat(service.readJson(reader, path).path("total").asInt())
           .as(path)
-          .isEqualTo(cases.getValue().size());
+          .isEqualTo(listed(partnership, cases.getValue()).size());
       for (Map.Entry<String, JsonNode> stored : cases.getValue().properties()) {
         String reference = stored.getKey();
         JsonNode journal = service.readJson(reader, path + "/" + reference + "/journal");
@@ -66,11 +65,21 @@ final class ExpectedData {
     }
   }
 
+  /**
+   * The case list leaves out matters, whose references begin with their type, not the partnership.
+   */
+  static List<String> listed(String partnership, JsonNode cases) {
+    return cases
+        .propertyStream()
+        .map(Map.Entry::getKey)
+        .filter(reference -> reference.regionMatches(true, 0, partnership, 0, 2))
+        .toList();
+  }
+
   private void verifyFiles() throws IOException, InterruptedException {
     for (JsonNode file : requests("files")) {
       if (file.has("sha256")) {
         byte[] content = service.read(person(file), path(file));
-        softly.assertThat(content).as(path(file)).hasSize(file.get("length").asInt());
         softly
             .assertThat(ByteString.of(content).sha256().hex())
             .as(path(file))
@@ -108,11 +117,9 @@ final class ExpectedData {
                   verifyContains(
                       actual.path(field.getKey()), field.getValue(), at + "/" + field.getKey()));
     } else if (wanted.isArray()) {
-      // A restore records itself at the end of each partnership's journal.
-      boolean restored =
-          actual.path(actual.size() - 1).path("kind").asText().equals("database-restored");
+      boolean added = isAddedByService(actual.path(actual.size() - 1));
       softly
-          .assertThat(actual.size() - (restored ? 1 : 0))
+          .assertThat(actual.size() - (added ? 1 : 0))
           .as("size of " + at)
           .isEqualTo(wanted.size());
       for (int index = 0; index < wanted.size(); index++) {
@@ -121,6 +128,15 @@ final class ExpectedData {
     } else {
       softly.assertThat(actual.toString()).as(at).isEqualTo(wanted.toString());
     }
+  }
+
+  /**
+   * A restore records itself at the end of a journal, and every scale of grades ends with a
+   * built-in one. The samples list neither.
+   */
+  private static boolean isAddedByService(JsonNode lastItem) {
+    return lastItem.path("kind").asText().equals("database-restored")
+        || lastItem.path("grade").asText().equals(AuditAnswer.NO_INFORMATION);
   }
 
   private void verifyDocuments() throws IOException, InterruptedException {
@@ -168,7 +184,7 @@ final class ExpectedData {
     return request.get("get").asText();
   }
 
-  private static List<String> texts(JsonNode array) {
+  static List<String> texts(JsonNode array) {
     return array.valueStream().map(JsonNode::asText).toList();
   }
 
