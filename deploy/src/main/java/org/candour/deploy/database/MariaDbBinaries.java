@@ -26,7 +26,11 @@ record MariaDbBinaries(Path folder) {
   }
 
   List<String> server(String... options) {
-    return command("bin/mariadbd", options);
+    List<String> command = command(folder, "bin/mariadbd", options);
+    if (System.getProperty("user.name").equals("root")) {
+      command.add("--user=root"); // the server refuses to run as root without this option
+    }
+    return command;
   }
 
   /**
@@ -40,19 +44,22 @@ record MariaDbBinaries(Path folder) {
     return process;
   }
 
-  List<String> install(String... options) {
-    return command("scripts/mariadb-install-db", options);
+  /**
+   * Builds the process that initialises a data directory. The script splits its base directory at
+   * spaces, so it runs there. With {@code --user}, it would split the data directory too.
+   */
+  ProcessBuilder installer(Path data, String... options) throws IOException {
+    List<String> command = command(Path.of("."), "scripts/mariadb-install-db", options);
+    command.add("--datadir=" + data);
+    return process(command, data).directory(folder.toFile());
   }
 
-  private List<String> command(String program, String... options) {
+  private static List<String> command(Path base, String program, String... options) {
     List<String> command = new ArrayList<>();
-    command.add(folder.resolve(program).toString());
+    command.add(base.resolve(program).toString());
     command.add("--no-defaults");
     command.addAll(List.of(options));
-    command.add("--basedir=" + folder);
-    if (System.getProperty("user.name").equals("root")) {
-      command.add("--user=root"); // the server refuses to run as root without this option
-    }
-    return List.copyOf(command);
+    command.add("--basedir=" + base);
+    return command;
   }
 }

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
 import org.candour.deploy.settings.StartupException;
 
@@ -35,17 +34,16 @@ record MariaDbDataFolder(Path path) {
 
   private static void install(MariaDbBinaries server, Path staging, Path log)
       throws IOException, InterruptedException {
-    List<String> command =
-        server.install(
-            "--datadir=" + staging,
+    ProcessBuilder installer =
+        server.installer(
+            staging,
             "--force",
             "--skip-name-resolve",
             "--skip-test-db",
             // root can connect only over the local socket, as the service's operating system user
             "--auth-root-authentication-method=socket",
             "--auth-root-socket-user=" + System.getProperty("user.name"));
-    int code =
-        MariaDbBinaries.process(command, staging).redirectOutput(log.toFile()).start().waitFor();
+    int code = installer.redirectOutput(log.toFile()).start().waitFor();
     if (code != 0) {
       throw new IOException("the installer exited with code " + code);
     }
