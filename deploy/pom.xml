@@ -408,6 +408,23 @@
             <configuration>
               <target>
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" tofile="${dist}/candour.jar"/>
+                <!-- Payara parses every class inside the application's directory, whatever scanning-exclude says -->
+                <delete dir="${dist}/lib/third-party"/>
+                <move todir="${dist}/lib/third-party">
+                  <fileset dir="${dist}/lib/candour/WEB-INF/lib" excludes="platform-core-*,tenant-config-*,web-*,api-*"/>
+                </move>
+                <manifestclasspath property="third-party" jarfile="${dist}/lib/third-party/class-path.jar">
+                  <classpath>
+                    <sort>
+                      <fileset dir="${dist}/lib/third-party"/>
+                    </sort>
+                  </classpath>
+                </manifestclasspath>
+                <jar destfile="${dist}/lib/third-party/class-path.jar">
+                  <manifest>
+                    <attribute name="Class-Path" value="${third-party}"/>
+                  </manifest>
+                </jar>
               </target>
             </configuration>
           </execution>

@@ -6,7 +6,34 @@
        it and supplies the data source. -->
   <persistence-unit name="candour" transaction-type="RESOURCE_LOCAL">
     <provider>org.eclipse.persistence.jpa.PersistenceProvider</provider>
-    <exclude-unlisted-classes>false</exclude-unlisted-classes>
+    <!-- listed, because searching for them delays every start -->
+    <class>org.candour.persistence.jpa.ByteStringConverter</class>
+    <class>org.candour.persistence.jpa.InstantConverter</class>
+    <class>org.candour.persistence.jpa.JpaAppointment</class>
+    <class>org.candour.persistence.jpa.JpaCalendar</class>
+    <class>org.candour.persistence.jpa.JpaClosing</class>
+    <class>org.candour.persistence.jpa.JpaDraft</class>
+    <class>org.candour.persistence.jpa.JpaDraftAnswer</class>
+    <class>org.candour.persistence.jpa.JpaDraftRevision</class>
+    <class>org.candour.persistence.jpa.JpaFramework</class>
+    <class>org.candour.persistence.jpa.JpaFrameworkExamples</class>
+    <class>org.candour.persistence.jpa.JpaFrameworkWithdrawal</class>
+    <class>org.candour.persistence.jpa.JpaInitialTemplate</class>
+    <class>org.candour.persistence.jpa.JpaInvitation</class>
+    <class>org.candour.persistence.jpa.JpaLetterhead</class>
+    <class>org.candour.persistence.jpa.JpaMinutesAssignment</class>
+    <class>org.candour.persistence.jpa.JpaMinutesText</class>
+    <class>org.candour.persistence.jpa.JpaNote</class>
+    <class>org.candour.persistence.jpa.JpaPartnership</class>
+    <class>org.candour.persistence.jpa.JpaReply</class>
+    <class>org.candour.persistence.jpa.JpaReturnApproval</class>
+    <class>org.candour.persistence.jpa.JpaReviewedSentence</class>
+    <class>org.candour.persistence.jpa.JpaSandbox</class>
+    <class>org.candour.persistence.jpa.JpaSandboxRole</class>
+    <class>org.candour.persistence.jpa.JpaSavedForm</class>
+    <class>org.candour.persistence.jpa.JpaSession</class>
+    <class>org.candour.persistence.jpa.JpaWebhook</class>
+    <exclude-unlisted-classes>true</exclude-unlisted-classes>
     <shared-cache-mode>NONE</shared-cache-mode>
     <validation-mode>NONE</validation-mode>
     <properties>

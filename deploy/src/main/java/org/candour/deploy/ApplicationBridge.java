@@ -73,9 +73,10 @@ final class ApplicationBridge {
 
   private static URL[] classPath(Installation installation, List<Path> libraries)
       throws IOException {
-    if (!Files.isDirectory(installation.classes())) {
-      throw new IOException(
-          "the installation is incomplete: " + installation.classes() + " is missing");
+    for (Path part : List.of(installation.classes(), installation.thirdPartyClassPath())) {
+      if (!Files.exists(part)) {
+        throw new IOException("the installation is incomplete: " + part + " is missing");
+      }
     }
     List<URL> urls = new ArrayList<>();
     urls.add(installation.classes().toUri().toURL());
@@ -84,6 +85,7 @@ final class ApplicationBridge {
         urls.add(jar.toUri().toURL());
       }
     }
+    urls.add(installation.thirdPartyClassPath().toUri().toURL());
     for (Path jar : libraries) {
       urls.add(jar.toUri().toURL());
     }

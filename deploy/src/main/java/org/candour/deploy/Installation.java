@@ -45,9 +45,14 @@ public record Installation(Path folder) {
     return application().resolve("WEB-INF/classes");
   }
 
-  /** Returns the application's library directory, which includes the migrations. */
+  /** Returns the directory of the application's own JARs, which include the migrations. */
   Path libraries() {
     return application().resolve("WEB-INF/lib");
+  }
+
+  /** Returns the JAR whose manifest puts every third-party library on a class path. */
+  Path thirdPartyClassPath() {
+    return folder.resolve("lib/third-party/class-path.jar");
   }
 
   /** Returns the directory of the bundled MariaDB binaries. */

@@ -52,7 +52,7 @@ class ContainerIT {
   @Test
   void the_application_reads_json_by_its_own_library_and_not_the_servers() {
     String from = ObjectMapper.class.getProtectionDomain().getCodeSource().getLocation().getPath();
-    assertTrue(from.contains("WEB-INF/lib/jackson-databind"), from);
+    assertTrue(from.contains("lib/third-party/jackson-databind"), from);
   }
 
   @Test

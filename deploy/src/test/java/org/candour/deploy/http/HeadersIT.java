@@ -117,13 +117,12 @@ class HeadersIT extends AbstractHttpTestCase {
   /** Fails for any library, or new version of one, that has not been vetted. */
   @Test
   void is_produced_only_by_vetted_libraries() throws IOException {
-    Path shipped =
-        Path.of(System.getProperty("candour.test.dist"), "lib", "candour", "WEB-INF", "lib");
+    Path shipped = Path.of(System.getProperty("candour.test.dist"), "lib", "third-party");
     TreeSet<String> libraries;
     try (Stream<Path> jars = Files.list(shipped)) {
       libraries =
           jars.map(jar -> jar.getFileName().toString())
-              .filter(name -> !name.endsWith("-SNAPSHOT.jar"))
+              .filter(name -> !name.equals("class-path.jar"))
               .collect(Collectors.toCollection(TreeSet::new));
     }
     try (InputStream list =
