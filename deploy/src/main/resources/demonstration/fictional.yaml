@@ -1,4 +1,4 @@
-# Two invented partnerships, opened from templates after the first page is served. People are listed as in people.yaml,
+# Two invented partnerships, opened from templates in a new demo. People are listed as in people.yaml,
 # with the business manager first.
 
 - partnership: wrenfield

@@ -1,7 +1,8 @@
 # Fictional people and organisations. Posts and seats are ids from the partnership's framework; "declares" answers the
 # questions that an appointment asks. Organisations get the ids org-1, org-2 and so on, in this order. A person with
 # no post or seat is a contact for their agency or organisation. A person with no agency is a reviewer, who gets their
-# role when a case script appoints them.
+# role when a case script appoints them. The first page describes both kinds by "listed as" until they are seeded.
+# The partnerships are seeded in this order.
 
 - partnership: mk-together
   address: "Business Unit\n1 Example Boulevard\nMilton Keynes"
@@ -29,15 +30,15 @@
     - { id: leon-baptiste, name: Leon Baptiste, agency: tvp, seats: [delivery/police, assurance/police] }
     - { id: amara-quinn, name: Amara Quinn, agency: mkcc, seats: [delivery/council-adults, assurance/council-adults] }
     - { id: dev-sandhu, name: Dev Sandhu, agency: icb, seats: [delivery/health] }
-    - { id: nina-calloway, name: Nina Calloway, agency: org-1 }
-    - { id: sunil-mehra, name: Sunil Mehra, agency: org-2 }
+    - { id: nina-calloway, name: Nina Calloway, agency: org-1, listed as: Tansy Park Academy }
+    - { id: sunil-mehra, name: Sunil Mehra, agency: org-2, listed as: Willow Bridge Surgery }
     - { id: gareth-lowe, name: Gareth Lowe, agency: tvp, posts: [police-area-commander] }
     - { id: anita-desai, name: Anita Desai, agency: mkcc, seats: [csp/council] }
     - { id: fergus-bell, name: Fergus Bell, agency: icb, seats: [csp/health] }
     - { id: joanne-tranter, name: Joanne Tranter, agency: bucks-fire, seats: [csp/fire] }
     - { id: kwame-boateng, name: Kwame Boateng, agency: probation, seats: [csp/probation] }
     - { id: hazel-morton, name: Hazel Morton, agency: mkcc, seats: [review-group/council-adults] }
-    - { id: miriam-aldous, name: Miriam Aldous }
+    - { id: miriam-aldous, name: Miriam Aldous, listed as: Independent Reviewer }
 
 - partnership: dudley
   address: "Business Unit\n2 Example Street\nDudley"
@@ -58,7 +59,7 @@
     - { id: graham-vale, name: Graham Vale, agency: icb, seats: [sar-committee/members, adults-board/members, dspp-executive/members] }
     - { id: yasmin-holt, name: Yasmin Holt, agency: west-midlands-police, seats: [sar-committee/members, adults-board/members, dspp-executive/members] }
     - { id: edwin-marsh, name: Edwin Marsh, agency: voluntary-sector, posts: [sar-reviewer] }
-    - { id: celia-norris, name: Celia Norris }
+    - { id: celia-norris, name: Celia Norris, listed as: Independent Reviewer }
 
 - partnership: stockport
   address: "Safeguarding Children Unit\n3 Example Square\nStockport"
@@ -87,4 +88,4 @@
     - { id: hannah-frost, name: Hannah Frost, agency: kent-police, posts: [detective-chief-inspector, practice-review-contact] }
     - { id: samuel-osei, name: Samuel Osei, agency: icb, posts: [designated-doctor] }
     - { id: rachel-tan, name: Rachel Tan, agency: icb, posts: [designated-nurse, practice-review-contact] }
-    - { id: joanna-reeve, name: Joanna Reeve, agency: org-1 }
+    - { id: joanna-reeve, name: Joanna Reeve, agency: org-1, listed as: Hopfield Primary School }

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import org.candour.api.json.JsonSerialisation;
+import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -26,13 +28,11 @@ final class DemoDataFiles {
     }
   }
 
-  /** Returns the size of a file in bytes, or 0 if there is none. */
-  static int size(String name) {
-    try (InputStream yaml = open(name)) {
-      return yaml == null ? 0 : yaml.readAllBytes().length;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Returns the items of a list that belong to a partnership. */
+  static List<JsonNode> itemsOf(PartnershipId partnership, JsonNode list) {
+    return list.valueStream()
+        .filter(item -> item.path("partnership").asText().equals(partnership.value()))
+        .toList();
   }
 
   private static @Nullable InputStream open(String name) {

@@ -12,11 +12,10 @@ import org.candour.application.reports.LetterheadService;
 /** Adds a demo partnership's letterhead and named organisations. */
 record DemoDirectory(Casework casework) {
   void seed(TenantUser manager) {
-    for (JsonNode partnership : DemoDataFiles.read("people")) {
-      if (partnership.path("partnership").asText().equals(manager.partnership().value())) {
-        addLetterhead(manager, partnership.path("address").asText());
-        partnership.path("organisations").forEach(each -> addOrganisation(manager, each));
-      }
+    for (JsonNode partnership :
+        DemoDataFiles.itemsOf(manager.partnership(), DemoDataFiles.read("people"))) {
+      addLetterhead(manager, partnership.path("address").asText());
+      partnership.path("organisations").forEach(each -> addOrganisation(manager, each));
     }
   }
 

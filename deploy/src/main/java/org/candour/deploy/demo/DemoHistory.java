@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.Casework;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
@@ -24,8 +23,8 @@ import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 
 /**
- * The part of the demo that is added after its first page is served: the scrutineer's audits, two
- * fictional partnerships, and three years of imported history for every partnership.
+ * Adds the scrutineer's audits, two fictional partnerships, and three years of imported history for
+ * every partnership.
  */
 @SingletonBean
 public class DemoHistory {
@@ -42,10 +41,15 @@ public class DemoHistory {
 
   /** Adds it all. Throws if a row is not imported. */
   public void seed() {
-    new DemoScrutiny(casework).seed();
-    DemoDataFiles.read("fictional").forEach(this::open);
+    DemoUser.partnerships(DemoUser.everyone()).forEach(this::seed);
+  }
+
+  void seed(PartnershipId partnership) {
+    new DemoScrutiny(casework).seed(partnership);
+    DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("fictional")).forEach(this::open);
     JsonNode data = DemoDataFiles.read("history");
-    data.path("partnerships").forEach(own -> importHistory(data, own));
+    DemoDataFiles.itemsOf(partnership, data.path("partnerships"))
+        .forEach(own -> importHistory(data, own));
   }
 
   private void open(JsonNode fictional) {
@@ -101,7 +105,7 @@ public class DemoHistory {
   }
 
   private Caller manager(PartnershipId partnership) {
-    return Stream.concat(DemoUser.all().stream(), DemoUser.fictional().stream())
+    return DemoUser.everyone()
         .filter(user -> user.partnership().equals(partnership))
         .map(
             user ->

@@ -40,8 +40,13 @@ public class DemoReports {
 
   /** Adds them all. Throws if anything is refused. */
   public void seed() {
+    DemoUser.partnerships(DemoUser.everyone()).forEach(this::seed);
+  }
+
+  void seed(PartnershipId partnership) {
     JsonNode data = DemoDataFiles.read("reports");
-    data.path("reports").forEach(report -> seed(report, data.path("texts")));
+    DemoDataFiles.itemsOf(partnership, data.path("reports"))
+        .forEach(report -> seed(report, data.path("texts")));
   }
 
   private void seed(JsonNode report, JsonNode texts) {

@@ -24,11 +24,12 @@ record DemoScrutiny(Casework casework) {
 
   /** Throws if a line is refused. */
   void seed() {
-    for (JsonNode script : DemoDataFiles.read("scrutiny")) {
-      TenantUser user =
-          new TenantUser(
-              new PartnershipId(script.path("partnership").asText()),
-              new PersonId(script.path("by").asText()));
+    DemoUser.partnerships(DemoUser.everyone()).forEach(this::seed);
+  }
+
+  void seed(PartnershipId partnership) {
+    for (JsonNode script : DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("scrutiny"))) {
+      TenantUser user = new TenantUser(partnership, new PersonId(script.path("by").asText()));
       Framework framework = casework.partnerships().caller(user).orElseThrow().framework();
       DemoScriptDates dates =
           new DemoScriptDates(

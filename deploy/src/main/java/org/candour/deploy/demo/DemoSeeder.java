@@ -4,15 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import jakarta.inject.Inject;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
@@ -35,7 +31,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.eclipse.microprofile.config.Config;
 
-/** Seeds every bundled partnership with demo users and cases at first start. */
+/** Adds the demo users to a bundled partnership and runs its scripts. */
 @SingletonBean
 public class DemoSeeder {
   private static final Logger LOG = Logger.getLogger(DemoSeeder.class.getName());
@@ -81,21 +77,13 @@ public class DemoSeeder {
    * each case script that stopped early.
    */
   public List<String> open() {
-    // The first page waits for this, so use two threads and start with the longest scripts.
-    ExecutorService threads = Executors.newFixedThreadPool(2);
-    List<CompletableFuture<List<String>>> seeding =
-        provisioner.bundled().stream()
-            .sorted(Comparator.comparingInt((PartnershipId id) -> -DemoDataFiles.size(id.value())))
-            .map(id -> CompletableFuture.supplyAsync(() -> open(id), threads))
-            .toList();
-    threads.shutdown();
-    CompletableFuture.allOf(seeding.toArray(CompletableFuture<?>[]::new)).join();
-    List<String> stoppedEarly = seeding.stream().flatMap(done -> done.join().stream()).toList();
+    List<String> stoppedEarly =
+        provisioner.bundled().stream().flatMap(id -> open(id).stream()).toList();
     stoppedEarly.forEach(why -> LOG.warning(() -> "A demo case script stopped early: " + why));
     return stoppedEarly;
   }
 
-  private List<String> open(PartnershipId partnership) {
+  List<String> open(PartnershipId partnership) {
     if (!provisioner.open(partnership)) {
       return List.of();
     }
@@ -232,13 +220,12 @@ public class DemoSeeder {
 
   /** Adds the demo's audits. Returns a reason for each one that stopped early. */
   public List<String> addAudits() {
-    return DemoDataFiles.read("audits")
-        .valueStream()
-        .flatMap(
-            script ->
-                runScripts(new PartnershipId(script.path("partnership").asText()), List.of(script))
-                    .stream())
-        .toList();
+    return provisioner.bundled().stream().flatMap(id -> addAudits(id).stream()).toList();
+  }
+
+  List<String> addAudits(PartnershipId partnership) {
+    return runScripts(
+        partnership, DemoDataFiles.itemsOf(partnership, DemoDataFiles.read("audits")));
   }
 
   private List<String> runScripts(PartnershipId partnership, Iterable<JsonNode> scripts) {

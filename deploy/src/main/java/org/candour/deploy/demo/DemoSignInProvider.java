@@ -4,12 +4,13 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.candour.api.auth.TokenIssuer;
 import org.candour.application.Casework;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.TenantUser;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.DemoSignIns;
 import org.eclipse.microprofile.config.Config;
@@ -20,16 +21,26 @@ import org.eclipse.microprofile.config.Config;
  */
 @SingletonBean
 public class DemoSignInProvider implements DemoSignIns {
+  private static final List<Role> ROLES = bundledRoles();
+
   private final Config config;
   private final DemoSeeder seeder;
   private final Casework casework;
-  private final AtomicInteger listings = new AtomicInteger();
+  private final PartnershipProvisioner provisioner;
+  private final DemoSeedingQueue queue;
 
   @Inject
-  public DemoSignInProvider(Config config, DemoSeeder seeder, Casework casework) {
+  public DemoSignInProvider(
+      Config config,
+      DemoSeeder seeder,
+      Casework casework,
+      PartnershipProvisioner provisioner,
+      DemoSeedingQueue queue) {
     this.config = config;
     this.seeder = seeder;
     this.casework = casework;
+    this.provisioner = provisioner;
+    this.queue = queue;
   }
 
   @Override
@@ -45,19 +56,9 @@ public class DemoSignInProvider implements DemoSignIns {
     Stream<DemoUser> users =
         Stream.concat(
             DemoUser.all().stream(), DemoUser.fictional().stream().filter(this::isAppointed));
-    List<Person> people =
-        Stream.concat(users.flatMap(i -> toPerson(i).stream()), DemoServiceUsers.all().stream())
-            .toList();
-    listings.updateAndGet(count -> Math.min(2, count + 1));
-    return people;
-  }
-
-  /**
-   * Returns whether the first page has been served. It lists the users, and the launcher lists them
-   * again as soon as it has received that page.
-   */
-  public boolean hasServedFirstPage() {
-    return listings.get() > 1;
+    return Stream.concat(
+            users.flatMap(user -> toPerson(user).stream()), DemoServiceUsers.all().stream())
+        .toList();
   }
 
   /** A fictional partnership does not exist until shortly after the first start. */
@@ -68,7 +69,7 @@ public class DemoSignInProvider implements DemoSignIns {
 
   @Override
   public List<Role> roles() {
-    return demonstration() ? bundledRoles() : List.of();
+    return demonstration() ? ROLES : List.of();
   }
 
   static List<Role> bundledRoles() {
@@ -86,27 +87,31 @@ public class DemoSignInProvider implements DemoSignIns {
   }
 
   private Optional<Person> toPerson(DemoUser user) {
+    if (queue.pending().contains(user.partnership()) && DemoUser.all().contains(user)) {
+      Framework framework = provisioner.framework(user.partnership());
+      return Optional.of(toPerson(user, user.name(), user.capacities(framework), framework));
+    }
     return casework
         .partnerships()
         .resolveCaller(new TenantUser(user.partnership(), user.person()))
-        .map(
-            caller ->
-                new Person(
-                    user.person().value(),
-                    caller.name(),
-                    String.join(", ", caller.capacities()),
-                    user.partnership().value(),
-                    caller.framework().name()));
+        .map(caller -> toPerson(user, caller.name(), caller.capacities(), caller.framework()));
+  }
+
+  private static Person toPerson(
+      DemoUser user, String name, List<String> capacities, Framework framework) {
+    return new Person(
+        user.person().value(),
+        name,
+        String.join(", ", capacities),
+        user.partnership().value(),
+        framework.name());
   }
 
   @Override
   public boolean isDemoUser(String personId) {
     return demonstration()
-        && Stream.concat(
-                Stream.concat(DemoUser.all().stream(), DemoUser.fictional().stream())
-                    .map(i -> i.person().value()),
-                DemoServiceUsers.all().stream().map(Person::id))
-            .anyMatch(personId::equals);
+        && (DemoServiceUsers.contains(personId)
+            || DemoUser.everyone().anyMatch(user -> user.person().value().equals(personId)));
   }
 
   @Override

@@ -10,24 +10,68 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.candour.deploy.admin.InitialAppointment;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 
-/** A demo user and their roles in one partnership. */
+/**
+ * A demo user and their roles in one partnership.
+ *
+ * @param listedAs how the first page describes a person with no post or seat until they are seeded
+ */
 record DemoUser(
-    PartnershipId partnership, PersonId person, String name, List<InitialAppointment> holds) {
+    PartnershipId partnership,
+    PersonId person,
+    String name,
+    List<InitialAppointment> holds,
+    String listedAs) {
+  private static final List<DemoUser> BUNDLED = in("people");
+  private static final List<DemoUser> FICTIONAL = in("fictional");
+
   DemoUser {
     holds = List.copyOf(holds);
   }
 
   /** Returns the users of the bundled partnerships, in data file order. */
   static List<DemoUser> all() {
-    return in("people");
+    return BUNDLED;
   }
 
   /** Returns the users of the fictional partnerships. */
   static List<DemoUser> fictional() {
-    return in("fictional");
+    return FICTIONAL;
+  }
+
+  /** Returns the users of the bundled partnerships, then those of the fictional ones. */
+  static Stream<DemoUser> everyone() {
+    return Stream.concat(BUNDLED.stream(), FICTIONAL.stream());
+  }
+
+  /** Returns the partnerships of these users, in order. */
+  static List<PartnershipId> partnerships(Stream<DemoUser> users) {
+    return users.map(DemoUser::partnership).distinct().toList();
+  }
+
+  /** Describes the roles that the user will have once their partnership is seeded. */
+  List<String> capacities(Framework framework) {
+    if (!listedAs.isEmpty()) {
+      return List.of(listedAs);
+    }
+    return holds.stream().map(role -> describe(role, framework)).distinct().toList();
+  }
+
+  private static String describe(InitialAppointment role, Framework framework) {
+    String holding = role.holding().orElseThrow();
+    if (role.body().isEmpty()) {
+      return framework.register().postName(holding);
+    }
+    String seat =
+        role.body()
+            .flatMap(framework::body)
+            .flatMap(body -> body.seat(holding))
+            .orElseThrow()
+            .name();
+    return role.kind().equals("deputy") ? "Deputy: " + seat : seat;
   }
 
   private static List<DemoUser> in(String file) {
@@ -43,6 +87,7 @@ record DemoUser(
     PersonId person = new PersonId(personNode.path("id").asText());
     String name = personNode.path("name").asText();
     String agency = personNode.path("agency").asText();
+    String listedAs = personNode.path("listed as").asText();
     Stream<InitialAppointment> held =
         Stream.of(
                 texts(personNode, "posts")
@@ -53,13 +98,14 @@ record DemoUser(
             .flatMap(s -> s)
             .map(h -> withDeclarations(h, personNode.path("declares")));
     if (agency.isEmpty()) {
-      return new DemoUser(partnership, person, name, List.of());
+      return new DemoUser(partnership, person, name, List.of(), listedAs);
     }
     List<InitialAppointment> roles = held.toList();
     InitialAppointment contact =
         new InitialAppointment(
             person, name, agency, "agency", Optional.empty(), Optional.empty(), Map.of());
-    return new DemoUser(partnership, person, name, roles.isEmpty() ? List.of(contact) : roles);
+    return new DemoUser(
+        partnership, person, name, roles.isEmpty() ? List.of(contact) : roles, listedAs);
   }
 
   private static InitialAppointment seat(

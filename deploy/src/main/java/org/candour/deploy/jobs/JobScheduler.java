@@ -47,13 +47,21 @@ public class JobScheduler {
 
   /** Schedules the jobs that are enabled. */
   void start(Iterable<Job> jobs) {
+    start(jobs, () -> {});
+  }
+
+  /** Schedules the jobs that are enabled. Each run first waits for {@code awaitData} to return. */
+  void start(Iterable<Job> jobs, Runnable awaitData) {
     for (Job job : jobs) {
       if (job.isEnabled()) {
         recordSuccess(job);
         schedules.add(
             Objects.requireNonNull(executor)
                 .scheduleWithFixedDelay(
-                    () -> runOnce(job),
+                    () -> {
+                      awaitData.run();
+                      runOnce(job);
+                    },
                     job.initialDelay().toMillis(),
                     job.interval().toMillis(),
                     TimeUnit.MILLISECONDS));

@@ -5,6 +5,7 @@ import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.logging.Level;
@@ -16,13 +17,14 @@ import org.candour.application.cdi.SingletonBean;
 import org.candour.application.store.WriteConflictException;
 import org.candour.deploy.admin.PartnershipProvisioner;
 import org.candour.deploy.demo.DemoSeeder;
+import org.candour.deploy.demo.DemoSeeding;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
 /**
  * Runs at every start: provisions the configured partnerships that do not exist yet and starts
- * background jobs. In demo mode it provisions all bundled partnerships with demo users and cases.
+ * background jobs. In demo mode it starts seeding the demo partnerships instead.
  */
 @SingletonBean
 public class StartupInitialiser {
@@ -32,7 +34,7 @@ public class StartupInitialiser {
   private final Config config;
   private final PartnershipProvisioner provisioner;
   private final DemoSeeder seeder;
-  private final DemoHistoryJob demoHistory;
+  private final DemoSeeding seeding;
   private final HourlyMaintenanceJob hourly;
   private final JobScheduler scheduler;
   private final Instance<Job> jobs;
@@ -44,7 +46,7 @@ public class StartupInitialiser {
       Config config,
       PartnershipProvisioner provisioner,
       DemoSeeder seeder,
-      DemoHistoryJob demoHistory,
+      DemoSeeding seeding,
       HourlyMaintenanceJob hourly,
       JobScheduler scheduler,
       Instance<Job> jobs,
@@ -53,7 +55,7 @@ public class StartupInitialiser {
     this.config = config;
     this.provisioner = provisioner;
     this.seeder = seeder;
-    this.demoHistory = demoHistory;
+    this.seeding = seeding;
     this.hourly = hourly;
     this.scheduler = scheduler;
     this.jobs = jobs;
@@ -66,17 +68,17 @@ public class StartupInitialiser {
       LOG.info("The database was restored from a backup; recorded this in the audit trail");
     }
     provisioner.upgrade();
-    if (seeder.isEnabled()) {
-      if (provisioner.all().isEmpty()) {
-        demoHistory.request();
-      }
-      seeder.open();
-    } else {
+    boolean demo = seeder.isEnabled();
+    if (!demo) {
       provisionWithRetry();
     }
     provisioner.all().forEach(this::backfillCaseAccess);
     scheduler.runOnce(hourly); // so that the first page served is up to date
-    scheduler.start(jobs);
+    if (demo) {
+      seeding.start(Path.of(config.getValue("candour.home", String.class)));
+    }
+    // A job that ran sooner would not see a demo's partnerships until its next round.
+    scheduler.start(jobs, seeding::awaitAll);
   }
 
   /**

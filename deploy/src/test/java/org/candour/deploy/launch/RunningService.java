@@ -9,8 +9,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,7 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The packaged service, started with its own command in a separate process. */
@@ -30,7 +28,12 @@ public final class RunningService implements AutoCloseable {
   /** The last line of the startup output, after the list of demo users. */
   private static final String STARTED = "  stop it with ";
 
-  private static final String HISTORY = "s history ";
+  /**
+   * The log's messages about seeding. An earlier release seeds only the history in the background.
+   */
+  private static final Pattern SEEDING =
+      Pattern.compile(
+          "The demo(?:.{1,6}s history)? (is being|will be|has been|could not be) (?:seeded|added)");
 
   private final Process process;
   private final Path home;
@@ -44,21 +47,26 @@ public final class RunningService implements AutoCloseable {
     this.metrics = metrics;
     this.address = awaitReady();
     drainInBackground();
-    awaitDemoHistory();
   }
 
-  /** A new demo adds its history after it is ready. Waiting keeps every test's data the same. */
-  private void awaitDemoHistory() {
-    Instant deadline = Instant.now().plus(Duration.ofMinutes(10));
-    for (String log = log();
-        log.contains(HISTORY + "will be") && !log.contains(HISTORY + "has been");
-        log = log()) {
-      if (log.contains(HISTORY + "could not") || Instant.now().isAfter(deadline)) {
-        close();
-        throw new IllegalStateException(log);
-      }
-      LockSupport.parkNanos(Duration.ofMillis(250).toNanos());
+  /** Waits until a new demo has been seeded, which keeps every test's data the same. */
+  public RunningService awaitSeeding() {
+    try {
+      Polling.until("the demo is seeded", this::isSeeded);
+      return this;
+    } catch (RuntimeException e) {
+      close();
+      throw e;
     }
+  }
+
+  private boolean isSeeded() {
+    String log = log();
+    List<String> states = SEEDING.matcher(log).results().map(match -> match.group(1)).toList();
+    if (states.contains("could not be") || !process.isAlive()) {
+      throw new IllegalStateException(log);
+    }
+    return states.isEmpty() || states.contains("has been");
   }
 
   /** Starts a demo in a fresh data directory, with monitoring enabled. */
@@ -114,6 +122,12 @@ public final class RunningService implements AutoCloseable {
 
   /** Starts the build in this dist directory, which may be an earlier release. */
   public static RunningService start(
+      Path dist, Path home, int port, Map<String, String> environment, List<String> options) {
+    return launch(dist, home, port, environment, options).awaitSeeding();
+  }
+
+  /** Returns as soon as the first page has been served, when a new demo is still being seeded. */
+  public static RunningService launch(
       Path dist, Path home, int port, Map<String, String> environment, List<String> options) {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -1,0 +1,94 @@
+package org.candour.deploy.demo;
+
+import jakarta.inject.Inject;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.cdi.SingletonBean;
+import org.candour.application.files.AttachmentService;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.packs.PackService;
+import org.candour.application.packs.PackWorkTrigger;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.publication.PublicPageService;
+import org.candour.application.publication.PublicationService;
+import org.candour.application.request.PolicyTextService;
+import org.candour.application.request.ReferenceDataCache;
+import org.candour.application.store.Store;
+import org.candour.deploy.admin.PartnershipProvisioner;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.persistence.NestedTransactionStore;
+import org.eclipse.microprofile.config.Config;
+
+/**
+ * Writes everything that a demo partnership starts with in one transaction. Nobody sees part of it,
+ * and a service that stops meanwhile leaves nothing behind.
+ */
+@SingletonBean
+public class DemoPartnershipWriter {
+  private final Config config;
+  private final Store store;
+  private final PolicyTextService texts;
+  private final InstantSource clock;
+  private final FileStorageConfig files;
+
+  @Inject
+  public DemoPartnershipWriter(
+      Config config,
+      Store store,
+      PolicyTextService texts,
+      InstantSource clock,
+      FileStorageConfig files) {
+    this.config = config;
+    this.store = store;
+    this.texts = texts;
+    this.clock = clock;
+    this.files = files;
+  }
+
+  /**
+   * Writes a partnership that does not exist yet. Returns a reason for each script that stopped
+   * early.
+   */
+  public List<String> write(PartnershipId partnership) {
+    return NestedTransactionStore.use(store, nested -> write(partnership, nested));
+  }
+
+  private List<String> write(PartnershipId partnership, Store nested) {
+    // not the service's own cache, which must never hold uncommitted data
+    ReferenceDataCache cache = new ReferenceDataCache(texts);
+    Casework casework = new Casework(nested, cache, clock, files);
+    AttachmentService attachments = new AttachmentService(nested, cache, clock, files);
+    PartnershipProvisioner provisioner =
+        new PartnershipProvisioner(
+            nested, texts, clock, new InitialAppointmentService(nested, cache, clock));
+    DemoDocuments documents =
+        new DemoDocumentGenerator(
+            attachments,
+            new PackService(nested, cache, clock, files, new PackWorkTrigger()),
+            new PublicationService(nested, cache, clock, files),
+            new PublicPageService(nested, cache, clock, files));
+    DemoSeeder seeder = new DemoSeeder(config, provisioner, casework, documents, clock);
+
+    List<String> stoppedEarly = new ArrayList<>();
+    boolean bundled = provisioner.bundled().contains(partnership);
+    if (bundled) {
+      stoppedEarly.addAll(seeder.open(partnership));
+      stoppedEarly.addAll(seeder.addAudits(partnership));
+    }
+    try {
+      new DemoHistory(provisioner, casework, seeder).seed(partnership);
+      if (bundled) {
+        stoppedEarly.addAll(seeder.addLearning(partnership));
+      }
+      new DemoReports(casework, attachments).seed(partnership);
+    } catch (IllegalStateException refused) {
+      stoppedEarly.add("the history of " + partnership + ": " + refused.getMessage());
+    }
+    new RecurringDutyProjector(nested, cache, clock).rebuild(partnership);
+    casework.partnerships().backfillCaseProjections(partnership);
+    return stoppedEarly;
+  }
+}

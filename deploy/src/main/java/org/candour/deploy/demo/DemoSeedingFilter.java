@@ -1,0 +1,65 @@
+package org.candour.deploy.demo;
+
+import jakarta.inject.Inject;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.annotation.WebFilter;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.security.Principal;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** Makes a request wait until the demo partnerships that it needs have been seeded. */
+@WebFilter(urlPatterns = "/*", asyncSupported = true)
+public class DemoSeedingFilter implements Filter {
+  private static final Pattern NEEDS_NONE =
+      Pattern.compile("/(health|session|sign-in|sign-out|static)(/.*)?");
+  private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS");
+
+  @Inject DemoSeedingQueue queue;
+
+  @Override
+  public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+      throws IOException, ServletException {
+    if (!queue.pending().isEmpty() && request instanceof HttpServletRequest http) {
+      String path = http.getServletPath() + Objects.requireNonNullElse(http.getPathInfo(), "");
+      Optional<String> person =
+          Optional.ofNullable(http.getUserPrincipal()).map(Principal::getName);
+      try {
+        queue.await(needed(http.getMethod(), path, person));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new ServletException("Interrupted while the demo was being seeded", e);
+      }
+    }
+    chain.doFilter(request, response);
+  }
+
+  /**
+   * Selects the partnership in the path and all the user's own, which a page may list or compare.
+   * The operator needs them all. So does a write, which could time out on a lock that seeding
+   * holds.
+   */
+  static Predicate<PartnershipId> needed(String method, String path, Optional<String> person) {
+    if (NEEDS_NONE.matcher(path).matches()) {
+      return partnership -> false;
+    }
+    if (!READS.contains(method) || person.filter(DemoServiceUsers::contains).isPresent()) {
+      return partnership -> true;
+    }
+    List<PartnershipId> own =
+        DemoUser.partnerships(
+            DemoUser.everyone().filter(user -> person.equals(Optional.of(user.person().value()))));
+    List<String> segments = List.of(path.split("/"));
+    return partnership -> own.contains(partnership) || segments.contains(partnership.value());
+  }
+}

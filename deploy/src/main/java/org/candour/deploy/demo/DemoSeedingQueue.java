@@ -1,0 +1,51 @@
+package org.candour.deploy.demo;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.cdi.SingletonBean;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * The demo partnerships that are still to be seeded. Those that a request is waiting for go first.
+ */
+@SingletonBean
+public class DemoSeedingQueue {
+  private final Set<PartnershipId> awaited = new LinkedHashSet<>();
+
+  /**
+   * Replaced under the lock and read without it, because every request asks whether it is empty.
+   */
+  private volatile List<PartnershipId> pending = List.of();
+
+  synchronized void set(List<PartnershipId> partnerships) {
+    pending = List.copyOf(partnerships);
+    notifyAll();
+  }
+
+  List<PartnershipId> pending() {
+    return pending;
+  }
+
+  /** Returns the partnership to seed now. It is pending until it is removed. */
+  synchronized Optional<PartnershipId> next() {
+    return Stream.concat(awaited.stream().filter(pending::contains), pending.stream()).findFirst();
+  }
+
+  synchronized void remove(PartnershipId partnership) {
+    set(pending.stream().filter(Predicate.not(partnership::equals)).toList());
+  }
+
+  /** Waits until no pending partnership is one of those needed. */
+  synchronized void await(Predicate<PartnershipId> needed) throws InterruptedException {
+    if (!pending.stream().allMatch(needed)) { // whoever needs them all gains nothing from an order
+      pending.stream().filter(needed).forEach(awaited::add);
+    }
+    while (pending.stream().anyMatch(needed)) {
+      wait();
+    }
+  }
+}
