@@ -24,10 +24,12 @@ RUN mkdir -p /usr/share/man/man1 \
 COPY --from=build /source/dist /opt/candour/dist
 COPY --from=build /source/licences /opt/candour/licences
 COPY --from=build /source/LICENSE /source/THIRD-PARTY-NOTICES.txt /source/bom.json /opt/candour/
+COPY --from=build /source/deploy/container/archive-classes /opt/candour/
+RUN LANG=C.UTF-8 sh /opt/candour/archive-classes /opt/candour/dist /opt/candour/classes.jsa
 # The data directory is below the volume's root, because the service changes its mode.
 ENV LANG=C.UTF-8 CANDOUR_HOME=/var/lib/candour/home CANDOUR_ADDRESS=0.0.0.0 CANDOUR_LOG_OUTPUT=stdout
 USER 10001:10001
 VOLUME /var/lib/candour
 EXPOSE 8080
 # LibreOffice leaves orphaned processes, which Java would not reap as process 1.
-ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=512m", "-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=100", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/candour/dist/candour.jar"]
+ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=60", "-XX:+UseParallelGC", "-XX:+UseTransparentHugePages", "-XX:MetaspaceSize=512m", "-XX:MaxInlineLevel=9", "-XX:InlineSmallCode=1000", "-XX:FreqInlineSize=100", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/opt/candour/classes.jsa", "-jar", "/opt/candour/dist/candour.jar"]
