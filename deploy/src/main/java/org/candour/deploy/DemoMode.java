@@ -24,7 +24,7 @@ import org.candour.deploy.settings.StartupException;
  */
 final class DemoMode {
   static final String ISSUER = "candour-demonstration";
-  private static final String NAME = "candour.demonstration";
+  static final String NAME = "candour.demonstration";
   private static final String OPERATORS = "candour.service.operators";
   private static final String CLOCK_OFFSET = NAME + ".clock-offset";
   private static final long MAX_OFFSET_DAYS = 36_525;

@@ -101,9 +101,8 @@ public class DemoSeeding {
         LOG.info("Seeding the demo will continue at the next start");
       } else {
         LOG.log(Level.SEVERE, "The demo could not be seeded. Restart it to try again", e);
+        queue.set(List.of());
       }
-    } finally {
-      queue.set(List.of());
     }
   }
 

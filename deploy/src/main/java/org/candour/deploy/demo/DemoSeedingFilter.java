@@ -8,6 +8,7 @@ import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import jakarta.servlet.annotation.WebFilter;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.security.Principal;
 import java.util.List;
@@ -38,7 +39,9 @@ public class DemoSeedingFilter implements Filter {
         queue.await(needed(http.getMethod(), path, person));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new ServletException("Interrupted while the demo was being seeded", e);
+        // the server is stopping
+        ((HttpServletResponse) response).setStatus(HttpServletResponse.SC_SERVICE_UNAVAILABLE);
+        return;
       }
     }
     chain.doFilter(request, response);

@@ -60,7 +60,9 @@ public class JobScheduler {
                 .scheduleWithFixedDelay(
                     () -> {
                       awaitData.run();
-                      runOnce(job);
+                      if (!Thread.currentThread().isInterrupted()) {
+                        runOnce(job);
+                      }
                     },
                     job.initialDelay().toMillis(),
                     job.interval().toMillis(),
