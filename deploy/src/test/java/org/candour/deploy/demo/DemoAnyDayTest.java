@@ -1,0 +1,96 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.candour.application.Casework;
+import org.candour.application.board.BoardOverview;
+import org.candour.application.command.TenantUser;
+import org.candour.application.files.FileKeys;
+import org.candour.application.files.FileStorageConfig;
+import org.candour.application.periodreports.PeriodReportService;
+import org.candour.application.periodreports.PeriodReportView;
+import org.candour.application.periodreports.ReportKey;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.document.chart.Chart;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("database")
+@Tag("long")
+@DisplayName("The whole demo, seeded on an awkward day")
+class DemoAnyDayTest {
+  private static final TenantUser MANAGER =
+      new TenantUser(new PartnershipId("mk-together"), new PersonId("grace-adeyemi"));
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "2027-01-01T00:00:30Z", // New Year's Day
+        "2027-12-31T23:59:59.700Z", // the year ends while the first partnership is being written
+        "2035-03-31T23:30:00Z" // Sunday 1 April, 00:30 in summer time, with no known bank holidays
+      })
+  void is_complete_and_has_something_to_show(Instant start) throws Exception {
+    AtomicLong millis = new AtomicLong();
+    InstantSource clock = () -> start.plusMillis(millis.getAndIncrement());
+    FileStorageConfig files =
+        FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
+    try (InstallationFixture installation = InstallationFixture.start()) {
+      DemoPartnershipWriter writer =
+          new DemoPartnershipWriter(
+              null, installation.store(), InstallationFixture.TEXTS, clock, files);
+
+      assertThat(
+              DemoUser.partnerships(DemoUser.everyone()).stream()
+                  .flatMap(partnership -> writer.write(partnership).stream()))
+          .isEmpty();
+
+      Casework casework = installation.at(clock.instant());
+      DemoRolesTest.assertWorkIsWaiting(casework);
+      assertThat(casework.partnerships().of(new PersonId("imran-qureshi"))).hasSize(4);
+      assertOverviewHasFigures(casework);
+      assertLastYearsReportHasFigures(casework);
+    }
+  }
+
+  private static void assertOverviewHasFigures(Casework casework) {
+    BoardOverview overview = casework.boardOverview().view(MANAGER, Optional.empty()).orElseThrow();
+    assertThat(overview.sparse()).isFalse();
+    // timeliness counts one year's decisions, and there are none on its first day
+    Optional<String> lastYear = Optional.of(overview.year().previous().id());
+    Chart timeliness = casework.boardOverview().view(MANAGER, lastYear).orElseThrow().timeliness();
+    assertThat(List.of(overview.liveReviews(), overview.actions(), overview.themes(), timeliness))
+        .allSatisfy(chart -> assertThat(chart.rows()).as(chart.topic()).isNotEmpty());
+  }
+
+  private static void assertLastYearsReportHasFigures(Casework casework) {
+    PeriodReportService reports = casework.periodReports();
+    PeriodReportView report =
+        reports.list(MANAGER).stream()
+            .filter(summary -> summary.state() == PeriodReportView.State.DRAFT)
+            .flatMap(
+                summary ->
+                    reports
+                        .view(MANAGER, new ReportKey(summary.type().id(), summary.period().id()))
+                        .stream())
+            .findFirst()
+            .orElseThrow();
+    LocalDate today = LondonTime.dayOf(casework.now());
+    assertThat(report.period().last()).isBetween(today.minusYears(1), today.minusDays(1));
+    assertThat(report.sections())
+        .flatMap(PeriodReportView.Section::tables)
+        .filteredOn(table -> !table.rows().isEmpty())
+        .hasSizeGreaterThan(3);
+  }
+}
