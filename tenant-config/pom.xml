@@ -15,8 +15,6 @@
 
   <properties>
     <json-schema.version>1.5.9</json-schema.version>
-    <!-- thousands of examples run here, so the C2 JIT compiler pays off -->
-    <test.compiler/>
     <!-- longest test classes first, so that the forks finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>

@@ -146,13 +146,21 @@ record HostedService(SmallHeapService running, GreenMail mailServer) implements 
             home,
             port,
             Map.of(
-                "CANDOUR_MAIL_HOST", "127.0.0.1",
-                "CANDOUR_MAIL_PORT", Integer.toString(mailServer.getSmtp().getPort()),
-                "CANDOUR_MAIL_ENCRYPTION", "none",
+                "CANDOUR_METRICS_PORT",
+                Integer.toString(RunningService.freePort()),
+                "CANDOUR_MAIL_HOST",
+                "127.0.0.1",
+                "CANDOUR_MAIL_PORT",
+                Integer.toString(mailServer.getSmtp().getPort()),
+                "CANDOUR_MAIL_ENCRYPTION",
+                "none",
                 // a kept data directory may need a migration, and its copied journals do not verify
-                "CANDOUR_BACKUPS_BEFORE_UPGRADE", "0",
-                "CANDOUR_MAIL_FROM", "candour@example.org",
-                "CANDOUR_ADDRESS_PUBLIC", "http://127.0.0.1:" + port),
+                "CANDOUR_BACKUPS_BEFORE_UPGRADE",
+                "0",
+                "CANDOUR_MAIL_FROM",
+                "candour@example.org",
+                "CANDOUR_ADDRESS_PUBLIC",
+                "http://127.0.0.1:" + port),
             ProductionOptions.read("-Xlog:gc:file=" + gcLog));
     try {
       HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

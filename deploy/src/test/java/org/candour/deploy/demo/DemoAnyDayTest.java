@@ -46,7 +46,7 @@ class DemoAnyDayTest {
     InstantSource clock = () -> start.plusMillis(millis.getAndIncrement());
     FileStorageConfig files =
         FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    try (InstallationFixture installation = InstallationFixture.start()) {
+    try (InstallationFixture installation = InstallationFixture.create()) {
       DemoPartnershipWriter writer =
           new DemoPartnershipWriter(
               null, installation.store(), InstallationFixture.TEXTS, clock, files);

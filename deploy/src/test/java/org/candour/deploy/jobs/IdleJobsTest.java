@@ -86,8 +86,7 @@ class IdleJobsTest {
   private static final TenantUser HANNAH = new TenantUser(KENT, new PersonId("hannah"));
 
   /** These jobs never look at a partnership's data. */
-  private static final Set<String> NOT_PER_PARTNERSHIP =
-      Set.of("DemoHistoryJob", "FileServicesCheckJob");
+  private static final Set<String> NOT_PER_PARTNERSHIP = Set.of("FileServicesCheckJob");
 
   private static final Map<String, Runnable> JOBS = new LinkedHashMap<>();
   private static InstallationFixture own;

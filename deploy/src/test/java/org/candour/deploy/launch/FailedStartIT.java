@@ -98,6 +98,7 @@ class FailedStartIT {
         broken.resolve("lib/payara-micro.jar"), shipped.resolve("payara-micro.jar"));
     Files.createSymbolicLink(
         broken.resolve("lib/candour/WEB-INF/classes"), shipped.resolve("candour/WEB-INF/classes"));
+    Files.createSymbolicLink(broken.resolve("lib/third-party"), shipped.resolve("third-party"));
     try (Stream<Path> jars = Files.list(shipped.resolve("candour/WEB-INF/lib"))) {
       for (Path jar : jars.filter(FailedStartIT::isNotWebModuleJar).toList()) {
         Files.copy(jar, broken.resolve("lib/candour/WEB-INF/lib").resolve(jar.getFileName()));
