@@ -10,7 +10,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Counts transactions. {@code AssessmentCountTest} in the core counts the assessments. */
+/** Counts transactions. {@code CachedRequestsTest} in the core counts the assessments. */
 @DisplayName("To record a step and show the case again")
 @Tag("long")
 class TransactionCountIT extends BrowserTest {

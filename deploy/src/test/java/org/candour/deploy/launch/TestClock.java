@@ -16,6 +16,8 @@ public final class TestClock {
   private static final Instant START = Instant.parse("2027-02-10T11:00:00Z");
 
   private static final String SETTING = "candour.demonstration.clock-offset";
+
+  @SuppressWarnings("TimeInStaticInitializer") // the clock starts when it is first used
   private static final Duration OFFSET = Duration.between(Instant.now(), START);
 
   private TestClock() {}
