@@ -17,6 +17,7 @@
     <dist>${project.build.directory}/dist</dist>
     <!-- Candour refuses a data directory inside the temporary directory, where the checkout may be -->
     <test.tmpdir>${project.build.directory}/tmp</test.tmpdir>
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <json-schema.version>1.5.9</json-schema.version>
     <openapi-generator.version>7.25.0</openapi-generator.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -460,7 +461,6 @@
         </executions>
         <configuration>
           <forkCount>${test.services}</forkCount>
-          <runOrder>alphabetical</runOrder>
           <!-- these run in SharedDemoSuiteIT, StorySuiteIT and ProductionLikeSuiteIT; -Dit.test still selects one -->
           <excludes>
             <exclude>**/*$*</exclude>

@@ -8,7 +8,7 @@ import org.junit.platform.suite.api.Suite;
 
 /**
  * Runs the users of {@link SharedService} in one process, so that the service and the browser start
- * once. Failsafe runs classes in alphabetical order, so this long suite starts early.
+ * once. The whole run takes classes in alphabetical order, so this long suite starts early.
  */
 @Suite(failIfNoTests = false)
 @SelectPackages({"org.candour.deploy.browser", "org.candour.deploy.http"})

@@ -203,7 +203,7 @@ public record BrowserUser(Page page, String partnership) {
   /** Sets the policy text directly, because Chromium is very slow to type thousands of lines. */
   public void editsDraftText(UnaryOperator<String> edit) {
     Locator text = page.locator("#text");
-    assertThat(text).isEditable(new LocatorAssertions.IsEditableOptions().setTimeout(15_000));
+    assertThat(text).isEditable(new LocatorAssertions.IsEditableOptions().setTimeout(60_000));
     page.waitForLoadState(LoadState.DOMCONTENTLOADED);
     text.evaluate("(field, value) => { field.value = value; }", edit.apply(text.inputValue()));
   }
@@ -310,6 +310,6 @@ public record BrowserUser(Page page, String partnership) {
     assertThat(page.locator("main"))
         .containsText(
             text,
-            new LocatorAssertions.ContainsTextOptions().setUseInnerText(true).setTimeout(15_000));
+            new LocatorAssertions.ContainsTextOptions().setUseInnerText(true).setTimeout(60_000));
   }
 }

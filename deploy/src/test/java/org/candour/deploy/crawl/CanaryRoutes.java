@@ -59,6 +59,8 @@ final class CanaryRoutes {
           "getPaperOfItem",
           "listStoredDataOfCase",
           "getPastReview",
+          "GET /p/{partnership}/bodies/{body}",
+          "GET /p/{partnership}/reports/{register}/{period}",
           "getPeopleJournal");
 
   /** The query that makes a route show the most, by the end of its path. */
@@ -93,6 +95,7 @@ final class CanaryRoutes {
 
   static boolean isMainChannel(CrawlEndpoint route) {
     return MAIN_CHANNELS.contains(route.what())
+        || route.template().endsWith("/bodies/{body}/business")
         || route.template().contains("{partnership}/scrutiny/audits");
   }
 

@@ -26,7 +26,6 @@ final class CrossTenantCrawl {
   private final TenantTestData home;
   private final Set<String> hidden;
   private final CrawlFindings findings;
-  private final boolean thorough;
   private final Set<String> names;
   private final Map<String, Boolean> ours = new ConcurrentHashMap<>();
   private final Map<String, Boolean> ownReferences = new ConcurrentHashMap<>();
@@ -36,15 +35,11 @@ final class CrossTenantCrawl {
    * From one partnership to another.
    *
    * @param hidden what nobody of the first may be told
-   * @param thorough whether to also try the other framework's ids, which are not confidential, and
-   *     the saved-form parameter on every page instead of on one
    */
-  CrossTenantCrawl(
-      TenantTestData home, Set<String> hidden, CrawlFindings findings, boolean thorough) {
+  CrossTenantCrawl(TenantTestData home, Set<String> hidden, CrawlFindings findings) {
     this.home = home;
     this.hidden = Set.copyOf(hidden);
     this.findings = findings;
-    this.thorough = thorough;
     this.names = names();
   }
 
@@ -249,14 +244,9 @@ final class CrossTenantCrawl {
     }
   }
 
-  private boolean isTried(CrawlEndpoint asked, String name) {
-    if (name.equals("names") && asked.template().endsWith("bundle")) {
-      return false; // two bundles differ by the time they were made; the search takes the same
-      // names
-    }
-    boolean sharedFilter = name.equals("kept") && !asked.template().endsWith("/facts");
-    return thorough
-        || (CrawlParameterKind.of(name) != CrawlParameterKind.OF_FRAMEWORK && !sharedFilter);
+  /** Two bundles differ by the time they were made; the search takes the same names. */
+  private static boolean isTried(CrawlEndpoint asked, String name) {
+    return !(name.equals("names") && asked.template().endsWith("bundle"));
   }
 
   private Set<String> names() {

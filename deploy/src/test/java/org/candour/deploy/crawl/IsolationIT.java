@@ -391,16 +391,17 @@ class IsolationIT {
     }
     long begin = System.nanoTime();
     Set<String> foreign = minus(other, home);
-    CrossTenantCrawl walk = new CrossTenantCrawl(home, foreign, findings, DEPTH != Depth.ONCE);
+    CrossTenantCrawl walk = new CrossTenantCrawl(home, foreign, findings);
     List<TenantTestData> tenantTestDatas =
         WHOLE ? List.of(other, other.another(new Random(SEED))) : List.of(other);
     people.parallelStream()
         .forEach(
             who -> {
-              if (who.equals(home.unit())) {
+              if (DEPTH == Depth.ONCE) {
+                walk.atForeignUrls(
+                    who, who.equals(home.unit()) ? everything : part(everything, 0), other);
+              } else if (who.equals(home.unit())) {
                 walk.crawlAs(who, everything, tenantTestDatas);
-              } else if (DEPTH == Depth.ONCE) {
-                walk.atForeignUrls(who, part(everything, 0), other);
               } else {
                 walk.crawlAs(who, part(everything, people.indexOf(who)), List.of(other));
               }

@@ -19,8 +19,8 @@ record RawHttpResponse(int status, List<String> headers, String body) {
 
   /**
    * Sends the request and reads the response. After refusing a request unread, the service keeps
-   * the connection open for half a minute, so this waits for the close only if the response has no
-   * length.
+   * the connection open, so this waits for the close only if nothing else marks the end of the
+   * response.
    *
    * @param head the request line and headers, one per line, without Host if it is the usual one
    */
@@ -55,11 +55,12 @@ record RawHttpResponse(int status, List<String> headers, String body) {
     }
     RawHttpResponse head = read(answer.substring(0, end + 4));
     int length = answer.length() - end - 4;
+    if (head.header("Transfer-Encoding").isPresent()) {
+      return answer.substring(end + 2).endsWith("\r\n0\r\n\r\n");
+    }
     return head.header("Content-Length")
-            .map(contentLength -> length >= Integer.parseInt(contentLength))
-            .orElse(false)
-        || (head.header("Transfer-Encoding").isPresent()
-            && answer.substring(end + 2).endsWith("\r\n0\r\n\r\n"));
+        .map(contentLength -> length >= Integer.parseInt(contentLength))
+        .orElseGet(() -> answer.indexOf("</html>", end) >= 0);
   }
 
   /** Parses the response as bytes, because a chunk may end in the middle of a character. */

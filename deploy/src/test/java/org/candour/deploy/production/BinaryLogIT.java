@@ -39,6 +39,7 @@ import org.candour.persistence.StandaloneStoreFactory;
 import org.candour.persistence.backup.DatabaseBackup;
 import org.candour.persistence.backup.DatabaseRestore;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Run by {@code deploy/binary-log}, with a database server that is not bundled. */
 @EnabledIfSystemProperty(named = "candour.test.logging-server", matches = ".+")
 @DisplayName("A backup and the server's binary log")
+@Tag("long")
 class BinaryLogIT {
   private static final PartnershipId KENT = new PartnershipId("kent");
   private static final int WRITERS = 4;

@@ -18,7 +18,6 @@ import org.candour.application.figures.Counting;
 import org.candour.application.figures.FullReviews;
 import org.candour.application.figures.Viewpoint;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.StoredCase;
 import org.candour.application.store.CaseRow;
 import org.candour.document.chart.Chart;
 import org.candour.document.chart.LegendEntry;
@@ -26,7 +25,6 @@ import org.candour.document.chart.StackedBars;
 import org.candour.document.chart.Tone;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
-import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -145,11 +143,10 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
             .byIds(
                 request.partnership(), rows.stream().map(row -> row.review().subject()).toList());
     return request.data().listedCases(cases).stream()
-        .map(StoredCase::caseFile)
         .collect(
             Collectors.toMap(
-                caseFile -> caseFile.subject().id(),
-                caseFile -> Engine.assess(caseFile, request.now(), request.now())));
+                stored -> stored.caseFile().subject().id(),
+                stored -> stored.assessment(request.now())));
   }
 
   private StackedBars.Bar bar(CountedRow row, Map<String, Assessment> cases, List<String> legend) {
