@@ -19,8 +19,7 @@ record RawHttpResponse(int status, List<String> headers, String body) {
 
   /**
    * Sends the request and reads the response. After refusing a request unread, the service keeps
-   * the connection open, so this waits for the close only if nothing else marks the end of the
-   * response.
+   * the connection open, so this waits for the close only if the response has no length.
    *
    * @param head the request line and headers, one per line, without Host if it is the usual one
    */
@@ -39,7 +38,11 @@ record RawHttpResponse(int status, List<String> headers, String body) {
       socket.getOutputStream().flush();
       StringBuilder answer = new StringBuilder();
       byte[] buffer = new byte[1 << 16];
-      for (int n = 0; n >= 0 && !isWhole(answer); n = socket.getInputStream().read(buffer)) {
+      while (!isWhole(answer)) {
+        int n = socket.getInputStream().read(buffer);
+        if (n < 0) {
+          break;
+        }
         answer.append(new String(buffer, 0, n, StandardCharsets.ISO_8859_1));
       }
       return read(answer.toString());
@@ -55,12 +58,11 @@ record RawHttpResponse(int status, List<String> headers, String body) {
     }
     RawHttpResponse head = read(answer.substring(0, end + 4));
     int length = answer.length() - end - 4;
-    if (head.header("Transfer-Encoding").isPresent()) {
-      return answer.substring(end + 2).endsWith("\r\n0\r\n\r\n");
-    }
     return head.header("Content-Length")
-        .map(contentLength -> length >= Integer.parseInt(contentLength))
-        .orElseGet(() -> answer.indexOf("</html>", end) >= 0);
+            .map(contentLength -> length >= Integer.parseInt(contentLength))
+            .orElse(false)
+        || (head.header("Transfer-Encoding").isPresent()
+            && answer.substring(end + 2).endsWith("\r\n0\r\n\r\n"));
   }
 
   /** Parses the response as bytes, because a chunk may end in the middle of a character. */
