@@ -41,7 +41,7 @@ public class DemoSeedingQueue {
 
   /** Waits until no pending partnership is one of those needed. */
   synchronized void await(Predicate<PartnershipId> needed) throws InterruptedException {
-    if (!pending.stream().allMatch(needed)) { // whoever needs them all gains nothing from an order
+    if (!pending.stream().allMatch(needed)) { // order is irrelevant if all are needed
       pending.stream().filter(needed).forEach(awaited::add);
     }
     while (pending.stream().anyMatch(needed)) {

@@ -64,7 +64,7 @@ public final class AssignedActionQuery {
         .toList();
   }
 
-  /** Returns the overdue actions that the caller may see, whoever owns them. */
+  /** Returns every overdue action visible to the caller, regardless of owner. */
   public List<ActionItem> overdue() {
     LocalDate today = LondonTime.dayOf(request.now());
     return withOverdue
