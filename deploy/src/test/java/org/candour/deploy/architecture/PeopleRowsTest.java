@@ -1,4 +1,4 @@
-package org.candour.architecture;
+package org.candour.deploy.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
@@ -22,6 +22,6 @@ class PeopleRowsTest {
             target(owner(type(AppointmentRepository.class)))
                 .and(target(nameMatching("upsertPerson|appoint|change"))))
         .because("they are read again only when that journal has a newer entry")
-        .check(CoreClasses.ALL);
+        .check(ProductClasses.ALL);
   }
 }

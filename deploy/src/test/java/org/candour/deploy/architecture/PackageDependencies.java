@@ -1,4 +1,4 @@
-package org.candour.architecture;
+package org.candour.deploy.architecture;
 
 import java.util.LinkedHashMap;
 import java.util.List;

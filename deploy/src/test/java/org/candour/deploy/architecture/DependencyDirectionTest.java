@@ -1,9 +1,10 @@
-package org.candour.architecture;
+package org.candour.deploy.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -34,7 +35,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @DisplayName("Imports run one way")
 class DependencyDirectionTest {
-  private static final JavaClasses CORE = CoreClasses.ALL;
+  private static final JavaClasses CORE =
+      ProductClasses.ALL.that(
+          resideOutsideOfPackages(
+              "org.candour.config..",
+              "org.candour.web..",
+              "org.candour.api..",
+              "org.candour.deploy.."));
 
   @Test
   void the_classes_under_test_are_found() {
@@ -60,7 +67,7 @@ class DependencyDirectionTest {
   }
 
   @ParameterizedTest
-  @MethodSource("org.candour.architecture.PackageDependencies#all")
+  @MethodSource("org.candour.deploy.architecture.PackageDependencies#all")
   void no_package_imports_what_is_built_on_it(String packageName) {
     String[] allowed =
         PackageDependencies.mayImport(packageName).stream()
