@@ -23,6 +23,8 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An API client generated from the OpenAPI specification")
 @ExtendWith(SharedService.class)
@@ -68,11 +70,12 @@ class GeneratedClientIT {
         .doesNotContain("office is closed");
   }
 
-  @Test
-  void of_the_second_release_refers_a_case_and_reads_its_papers() throws Exception {
-    GeneratedClient released = released("2026-12-25");
+  @ParameterizedTest
+  @ValueSource(strings = {"2026-12-25", "2026-12-26"})
+  void of_a_later_release_refers_a_case_and_reads_its_papers(String version) throws Exception {
+    GeneratedClient released = released(version);
     Map<String, String> headers = headers("mk-together", "grace-adeyemi");
-    headers.put("Candour-Description", "2026-12-25");
+    headers.put("Candour-Description", version);
 
     assertReferredAndRead(run(released, "ReferAndRead", headers));
 

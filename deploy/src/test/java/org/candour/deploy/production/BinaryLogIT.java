@@ -53,7 +53,8 @@ class BinaryLogIT {
   private static final int WRITERS = 4;
 
   private final AtomicInteger writes = new AtomicInteger();
-  private final Path programs = Path.of(System.getProperty("candour.test.logging-server", ""));
+  private final Path programs =
+      Path.of(System.getProperty("candour.test.logging-server", "")).toAbsolutePath();
   private final Path binlog = Path.of(System.getProperty("candour.test.binlog", ""));
   private final Path folder = Path.of("target/it", "log-" + UUID.randomUUID());
 

@@ -31,11 +31,15 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
                 "--no-defaults",
                 "--force",
                 "--auth-root-authentication-method=normal",
-                "--basedir=" + programs)
+                "--basedir=.")
             : command(programs.resolve("bin/mysqld"), "--no-defaults", "--initialize-insecure");
     install.add("--datadir=" + data.resolve("data"));
-    asUser(install);
-    done(install, data, "");
+    // MariaDB's script splits its base directory at spaces and, if given a user, its data
+    // directory.
+    if (!maria) {
+      asUser(install);
+    }
+    done(new ProcessBuilder(install).directory(programs.toFile()), data, "");
     int port = RunningService.freePort();
     List<String> serve =
         command(
@@ -44,7 +48,7 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
             "--datadir=" + data.resolve("data"),
             "--port=" + port,
             "--bind-address=127.0.0.1",
-            "--socket=" + data.resolve("s"),
+            "--socket=s", // in the data directory, whose absolute path may be too long
             "--log-bin=log",
             "--server-id=1",
             "--log-bin-trust-function-creators=1");
@@ -105,7 +109,7 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
 
   /** Executes SQL as the administrator, using the server's own client. */
   void run(String sql) throws IOException, InterruptedException {
-    done(client(), data, sql);
+    done(new ProcessBuilder(client()), data, sql);
   }
 
   private List<String> client() {
@@ -113,7 +117,8 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
     return command(
         programs.resolve(maria ? "bin/mariadb" : "bin/mysql"),
         "--no-defaults",
-        "--socket=" + data.resolve("s"),
+        "--host=127.0.0.1",
+        "--port=" + port,
         "--user=root");
   }
 
@@ -148,13 +153,10 @@ record BinlogServer(Path programs, Path data, int port, Process process) impleme
     }
   }
 
-  private static void done(List<String> command, Path data, String input)
+  private static void done(ProcessBuilder command, Path data, String input)
       throws IOException, InterruptedException {
     Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(data.resolve("said").toFile())
-            .start();
+        command.redirectErrorStream(true).redirectOutput(data.resolve("said").toFile()).start();
     process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
     process.getOutputStream().close();
     if (process.waitFor() != 0) {
