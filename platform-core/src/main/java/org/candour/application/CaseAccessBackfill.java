@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.candour.application.cases.LearningProjector;
 import org.candour.application.journal.ProgressProjector;
 import org.candour.application.request.Clocks;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.StoredCase;
@@ -60,7 +61,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
                       .updateSubject(
                           partnership,
                           row.id(),
-                          CaseSubject.of(data.caseFile(row, now).assessment().facts()));
+                          CaseSubject.of(data.cases().load(row, now).assessment().facts()));
                 }
                 return rows.size();
               });
@@ -95,7 +96,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     List<CaseRow> rows =
         tx.repository(ProgressRepository.class).outdated(partnership, after, BATCH_SIZE);
-    List<StoredCase> cases = data.storedCases(rows);
+    List<StoredCase> cases = data.cases().inBatches(rows);
     for (int i = 0; i < rows.size(); i++) {
       if (tx.cases().lock(partnership, rows.get(i))) { // otherwise a command has just changed it
         Assessment assessment = Engine.assess(cases.get(i).caseFile(), now, now);
@@ -127,7 +128,7 @@ record CaseAccessBackfill(Store store, ReferenceDataCache cache, InstantSource c
     Instant now = Clocks.now(clock, partnership, tx);
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     for (String id : cases) {
-      PartnershipData.Loaded file = data.caseFile(id, now);
+      LoadedCase file = data.cases().load(id, now);
       tx.parties()
           .replace(
               partnership,

@@ -87,7 +87,7 @@ public class PrometheusNodeMetrics {
       FileServicesCheckJob fileServices,
       JobScheduler jobs,
       ReferenceDataCache cache) {
-    this.assessments = AssessmentCache.of(cache);
+    this.assessments = cache.assessments();
     this.jobs = jobs;
     this.config = config;
     this.pool = pool;

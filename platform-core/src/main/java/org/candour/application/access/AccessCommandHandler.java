@@ -12,7 +12,7 @@ import org.candour.application.command.AccessCommand;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.CapacityFormatter;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.body.appointment.Appointment;
@@ -105,7 +105,7 @@ record AccessCommandHandler(CaseCommandHandler cases) {
     if (row.isEmpty() || change().request().open(row.get()).isPresent()) {
       return;
     }
-    PartnershipData.Loaded file = change().data().caseFile(row.get().id(), change().now());
+    LoadedCase file = change().data().cases().load(row.get().id(), change().now());
     if (!Engine.access(file.caseFile()).waiting().containsKey(person)) {
       cases.appendIfAccepted(
           row.get(), file.journal(), List.of(new AccessEvent.AccessAsked(person, reason(reason))));

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.StoredCase;
 import org.candour.application.store.CaseRow;
@@ -47,14 +47,14 @@ public record ActionAccessPolicy(RequestContext request) {
 
   /** Returns the visible actions of a case, or empty if there are none for the user. */
   public Optional<VisibleActions> visibleIn(CaseRow row) {
-    PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
+    LoadedCase loaded = request.data().cases().load(row, request.now());
     return visiblePlan(loaded.caseFile(), loaded.assessment()).in(row, loaded.caseFile());
   }
 
   /** The same for several cases, read together. The result is by case id. */
   Map<String, VisibleActions> visibleIn(Collection<String> caseIds) {
     List<CaseRow> rows = request.tx().cases().byIds(request.partnership(), caseIds);
-    List<StoredCase> cases = request.data().listedCases(rows);
+    List<StoredCase> cases = request.data().cases().listed(rows);
     Map<String, VisibleActions> visible = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       visibleIn(rows.get(i), cases.get(i)).ifPresent(seen -> visible.put(seen.row().id(), seen));

@@ -114,7 +114,7 @@ public record ActionService(CommandRunner runner, QueryRunner queries) {
     new CaseCommandHandler(context)
         .append(
             seen.row(),
-            context.data().caseFile(seen.row(), context.request().now()).journal(),
+            context.data().cases().load(seen.row(), context.request().now()).journal(),
             List.of(
                 new ActionReported(
                     command.action(),

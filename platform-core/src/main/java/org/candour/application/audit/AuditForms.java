@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.journal.DraftRedaction;
 import org.candour.application.journal.JournalFormat;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
@@ -111,7 +111,7 @@ record AuditForms(RequestContext request, AuditView view) {
                 .toList());
     Collections.reverse(earlier);
     for (CaseRow row : earlier.stream().limit(AUDITS_SEARCHED).toList()) {
-      PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
+      LoadedCase loaded = request.data().cases().load(row, request.now());
       Optional<AuditFormView.LastTime> found =
           loaded
               .assessment()

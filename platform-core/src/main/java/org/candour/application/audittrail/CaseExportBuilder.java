@@ -106,7 +106,7 @@ record CaseExportBuilder(
    * explain.
    */
   private Set<Long> withUnprovenErasures(Set<Long> places) {
-    return data.caseFile(view.id(), now).journal().entries().stream()
+    return data.cases().load(view.id(), now).journal().entries().stream()
         .filter(entry -> !places.contains(entry.place()))
         .flatMap(
             entry ->

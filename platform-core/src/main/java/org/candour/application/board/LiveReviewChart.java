@@ -142,7 +142,7 @@ record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
             .cases()
             .byIds(
                 request.partnership(), rows.stream().map(row -> row.review().subject()).toList());
-    return request.data().listedCases(cases).stream()
+    return request.data().cases().listed(cases).stream()
         .collect(
             Collectors.toMap(
                 stored -> stored.caseFile().subject().id(),

@@ -125,7 +125,8 @@ public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, C
     }
     return request
         .data()
-        .caseFile(review.subject(), request.now())
+        .cases()
+        .load(review.subject(), request.now())
         .assessment()
         .review(review.review())
         .stream()

@@ -107,7 +107,7 @@ public record BusinessViewBuilder(RequestContext request) {
 
   /** The actions are the body's own, so its members read them without access to the matter. */
   private Stream<BusinessView.Action> actions(ItemActionsAgreed agreed) {
-    Assessment matter = request.data().caseFile(agreed.caseId(), request.now()).assessment();
+    Assessment matter = request.data().cases().load(agreed.caseId(), request.now()).assessment();
     return matter.plan().actions().stream()
         .filter(action -> agreed.actions().contains(action.action()))
         .map(

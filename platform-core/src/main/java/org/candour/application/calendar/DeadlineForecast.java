@@ -38,7 +38,7 @@ record DeadlineForecast(
     boolean clears = false;
     List<CaseRow> rows = after(request, "");
     while (!rows.isEmpty()) {
-      for (StoredCase storedCase : request.data().storedCases(rows)) {
+      for (StoredCase storedCase : request.data().cases().inBatches(rows)) {
         MovedDates dates = Engine.movedDates(storedCase.caseFile(), calendar, request.now());
         clears |= dates.all().stream().anyMatch(DeadlineForecast::clears);
         if (hasAccess(request, storedCase.caseFile())) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.Clocks;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.CaseAccessProjection;
@@ -100,7 +101,7 @@ public class DeadlineRecalculator {
           if (!tx.cases().lock(partnership, row)) {
             return false;
           }
-          PartnershipData.Loaded loaded = data.caseFile(row, now);
+          LoadedCase loaded = data.cases().load(row, now);
           CaseFile caseFile = loaded.caseFile();
           Assessment after = loaded.assessment();
           new JournalWriter(partnership, tx, now)

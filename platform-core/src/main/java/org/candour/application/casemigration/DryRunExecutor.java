@@ -54,7 +54,7 @@ public record DryRunExecutor(
     VersionTrial attempt = attempt(partnership, tx, data, texts, trial.policy());
     WorkingCalendar calendar = data.calendar(attempt.to());
     List<TrialFindings.OfCase> found =
-        data.storedCases(rows).stream()
+        data.cases().inBatches(rows).stream()
             .map(storedCase -> forecastCase(storedCase, attempt, calendar, now))
             .toList();
     return trial.advance(

@@ -175,7 +175,11 @@ public record DryRunService(QueryRunner queries, BackgroundWorkTrigger trigger) 
             request.partnership(), request.tx(), request.data(), queries.cache().texts(), text);
     WorkingCalendar calendar = request.data().calendar(trial.to());
     return new LiveCaseEffects(
-        request.data().storedCases(rows.subList(0, Math.min(rows.size(), PREVIEW_CASES))).stream()
+        request
+            .data()
+            .cases()
+            .inBatches(rows.subList(0, Math.min(rows.size(), PREVIEW_CASES)))
+            .stream()
             .map(
                 stored ->
                     trial

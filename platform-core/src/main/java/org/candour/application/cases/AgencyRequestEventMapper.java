@@ -102,6 +102,7 @@ record AgencyRequestEventMapper(
   private Set<String> alreadyAsked(AgencyCommand.AskAgencies askAgencies) {
     return context
         .data()
+        .cases()
         .cachedAssessment(caseId, journal)
         .flatMap(assessment -> assessment.review(askAgencies.review()))
         .flatMap(review -> review.step(askAgencies.step()))

@@ -92,6 +92,7 @@ public record CaseCommandHandler(CommandContext context) {
     CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
     return context
         .data()
+        .cases()
         .cachedAssessment(row.id(), journal)
         .map(assessed -> Engine.validate(caseFile, assessed, proposal))
         .orElseGet(() -> Engine.validate(caseFile, proposal));
@@ -113,7 +114,7 @@ public record CaseCommandHandler(CommandContext context) {
       CaseRow row, PartnershipData.Journal journal, List<JournalEntry> entries) {
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
-    Optional<Assessment> before = context.data().cachedAssessment(row.id(), journal);
+    Optional<Assessment> before = context.data().cases().cachedAssessment(row.id(), journal);
     JournalWriter writer = context.writer();
     JournalWriter.Appended stored =
         writer.appendAndReturnStored(
@@ -121,12 +122,13 @@ public record CaseCommandHandler(CommandContext context) {
     ByteString head = stored.head();
     Derived derived;
     if (latest(all).isAfter(context.now())) { // a current assessment would omit the new entries
-      context.data().markChanged(row.id());
+      context.data().cases().markChanged(row.id());
       derived = derived(row.id(), all);
     } else {
       derived =
           context
               .data()
+              .cases()
               .appended(row.id(), stored, context.now())
               .map(loaded -> derived(loaded.caseFile(), loaded.assessment()))
               .orElseGet(() -> derived(row.id(), all));
@@ -199,7 +201,7 @@ public record CaseCommandHandler(CommandContext context) {
     ByteString head =
         writer.append(
             id, all, PartnershipData.Journal.empty().head(), context.caller().framework());
-    context.data().markCreated(id);
+    context.data().cases().markCreated(id);
     CaseRow row = writer.openCase(id, after, head, derived.projection(), context.data().calendar());
     if (matter.isPresent()) {
       context.tx().repository(MatterRepository.class).mark(context.partnership(), id);

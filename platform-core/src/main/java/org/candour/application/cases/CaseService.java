@@ -11,6 +11,7 @@ import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
@@ -129,7 +130,7 @@ public record CaseService(
     if (!followUp.after(context, updated.row(), updated.assessment())) {
       return updated;
     }
-    PartnershipData.Loaded now = context.data().caseFile(updated.row().id(), context.now());
+    LoadedCase now = context.data().cases().load(updated.row().id(), context.now());
     return new CaseCommandHandler.UpdatedCase(
         updated.row(), now.journal().entries(), now.assessment(), now.journal().head());
   }

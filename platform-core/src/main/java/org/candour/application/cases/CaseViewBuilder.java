@@ -144,7 +144,7 @@ public record CaseViewBuilder(RequestContext request) {
   }
 
   private List<CaseView.MeetingLink> links(String id) {
-    return request.data().isNew(id)
+    return request.data().cases().isNew(id)
         ? List.of()
         : request.tx().meetings().ofCase(partnership(), id).stream()
             .filter(row -> !row.meeting().cancelled())

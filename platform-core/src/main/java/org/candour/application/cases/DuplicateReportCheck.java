@@ -3,7 +3,7 @@ package org.candour.application.cases;
 import java.util.List;
 import org.candour.application.command.Outcome;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.matters.MatterRepository;
@@ -33,7 +33,7 @@ final class DuplicateReportCheck implements CaseListener {
       if (row.id().equals(caseId)) {
         continue;
       }
-      PartnershipData.Loaded other = context.data().caseFile(row, context.now());
+      LoadedCase other = context.data().cases().load(row, context.now());
       if (PeriodReportStatus.of(other.assessment(), other.journal().entries())
           .filter(existing -> existing.period().equals(report.period()))
           .isPresent()) {

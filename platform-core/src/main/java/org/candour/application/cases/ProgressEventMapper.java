@@ -5,7 +5,7 @@ import java.util.Map;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ProgressCommand;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.criteria.Value;
@@ -49,7 +49,7 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
     if (context.terms().allowsGaps() || context.terms().basis() == EntryBasis.REPORT) {
       return;
     }
-    PartnershipData.Loaded loaded = context.data().caseFile(row, context.now());
+    LoadedCase loaded = context.data().cases().load(row, context.now());
     boolean publishes =
         loaded
             .assessment()

@@ -142,7 +142,7 @@ public record DocumentService(
         .casesOf(request.partnership(), request.person())
         .stream()
         .filter(request::hasAccess)
-        .map(caseId -> request.data().caseFile(caseId, request.now()))
+        .map(caseId -> request.data().cases().load(caseId, request.now()))
         .flatMap(loaded -> CommentTask.in(loaded.caseFile(), loaded.assessment()).stream())
         .filter(task -> task.person().equals(request.person()))
         .toList();

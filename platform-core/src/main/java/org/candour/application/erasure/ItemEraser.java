@@ -131,7 +131,7 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
         minutes
             .caseId()
             .flatMap(
-                id -> Engine.erasureHold(context.data().caseFile(id, context.now()).caseFile()))
+                id -> Engine.erasureHold(context.data().cases().load(id, context.now()).caseFile()))
             .isPresent();
     if (meetingHeld || caseHeld) {
       Reason held =

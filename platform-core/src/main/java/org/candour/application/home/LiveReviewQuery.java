@@ -117,7 +117,7 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
             .toList();
     Map<String, StoredCase> files = new HashMap<>();
     if (!cases.isEmpty()) {
-      List<StoredCase> stored = request().data().listedCases(cases);
+      List<StoredCase> stored = request().data().cases().listed(cases);
       for (int i = 0; i < cases.size(); i++) {
         files.put(cases.get(i).id(), stored.get(i));
       }

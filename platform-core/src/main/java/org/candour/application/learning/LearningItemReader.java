@@ -49,7 +49,7 @@ record LearningItemReader(RequestContext request) {
             .tx()
             .repository(LearningRepository.class)
             .casesWithFindings(request.partnership(), scope);
-    List<StoredCase> cases = request.data().storedCases(rows);
+    List<StoredCase> cases = request.data().cases().inBatches(rows);
     List<LearningItem> items = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       items.addAll(of(rows.get(i), cases.get(i).caseFile()));

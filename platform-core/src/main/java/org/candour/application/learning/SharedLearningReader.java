@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.candour.application.mail.LearningNotifier;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.publication.BulletinContent;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PrimaryRole;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
@@ -40,7 +40,7 @@ final class SharedLearningReader {
   }
 
   List<SharedLearning> of(CaseRow row) {
-    PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
+    LoadedCase loaded = request.data().cases().load(row, request.now());
     if (loaded.assessment().mistake().isPresent()
         || RetentionStatus.ended(loaded.journal().entries()).isPresent()) {
       return List.of();
@@ -73,8 +73,7 @@ final class SharedLearningReader {
     return items;
   }
 
-  private SharedLearning of(
-      CaseRow row, PartnershipData.Loaded loaded, Bulletin bulletin, boolean reads) {
+  private SharedLearning of(CaseRow row, LoadedCase loaded, Bulletin bulletin, boolean reads) {
     return new SharedLearning(
         request.caller(),
         themes(),

@@ -121,7 +121,7 @@ public record SharingService(CommandRunner runner, QueryRunner queries) {
     RequestContext request = context.request();
     CaseRow row = caseOf(request, command.item()).orElseThrow(SharingService::notFound);
     SharedLearning item = find(request, row, command.item()).orElseThrow(SharingService::notFound);
-    PartnershipData.Journal journal = context.data().caseFile(row, context.now()).journal();
+    PartnershipData.Journal journal = context.data().cases().load(row, context.now()).journal();
     if (command instanceof SharingCommand.NameAttendee name) {
       requireAgency(item, name.agency());
       new CaseCommandHandler(context)

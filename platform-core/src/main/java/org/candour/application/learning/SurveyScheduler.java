@@ -18,6 +18,7 @@ import org.candour.application.mail.SurveyLinkIssuer;
 import org.candour.application.request.Caller;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
@@ -82,7 +83,7 @@ record SurveyScheduler(CommandRunner runner, QueryRunner queries, CaseFollowUp f
   }
 
   private static List<Due> due(MailEnqueuer context, CaseRow row) {
-    PartnershipData.Loaded loaded = context.data().caseFile(row, context.now());
+    LoadedCase loaded = context.data().cases().load(row, context.now());
     if (loaded.assessment().mistake().isPresent() || loaded.assessment().matter().isEmpty()) {
       return List.of();
     }

@@ -12,6 +12,7 @@ import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.SurveyResultsNotifier;
 import org.candour.application.matters.MatterView;
 import org.candour.application.request.Clocks;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.Ids;
@@ -95,7 +96,7 @@ public record SurveyService(Store store, ReferenceDataCache cache, InstantSource
     LocalDate today = LondonTime.dayOf(now);
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     SurveyRepository.Survey survey = link.survey();
-    PartnershipData.Loaded loaded = data.caseFile(survey.caseId(), now);
+    LoadedCase loaded = data.cases().load(survey.caseId(), now);
     Course course = new LearningJournal(loaded.journal().entries()).course(survey.review());
     if (data.closed()
         || !now.isBefore(link.expires())

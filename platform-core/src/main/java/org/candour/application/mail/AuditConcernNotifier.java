@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.ReviewType;
@@ -56,7 +56,7 @@ final class AuditConcernNotifier {
   }
 
   /** Returns empty if the recipient has lost access. */
-  static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
+  static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
     return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open()
         ? Optional.of(
             MailItem.of(

@@ -3,7 +3,7 @@ package org.candour.application.mail;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.documents.CommentTask;
@@ -48,7 +48,7 @@ public final class CommentNotifier {
   }
 
   /** Returns empty if the task is no longer the recipient's. */
-  static Optional<MailItem> render(OutboxRow row, PartnershipData.Loaded loaded) {
+  static Optional<MailItem> render(OutboxRow row, LoadedCase loaded) {
     return CommentTask.in(loaded.caseFile(), loaded.assessment()).stream()
         .filter(task -> task.person().equals(row.person()) && key(task).equals(row.about()))
         .findFirst()

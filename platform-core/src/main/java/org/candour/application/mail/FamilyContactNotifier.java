@@ -3,7 +3,7 @@ package org.candour.application.mail;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.engine.contacts.Contacts;
@@ -31,7 +31,7 @@ final class FamilyContactNotifier {
   }
 
   /** Returns empty if another person has since been named. */
-  static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
+  static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
     return Contacts.lead(loaded.journal().entries())
         .filter(row.person()::equals)
         .map(

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -93,7 +93,7 @@ public record LearningNotifier(MailEnqueuer context) {
                 contacts(agency), kind, caseId, PREFIX + item + "/" + agency, occurrence));
   }
 
-  Optional<MailItem> render(OutboxRow row, PartnershipData.Loaded loaded) {
+  Optional<MailItem> render(OutboxRow row, LoadedCase loaded) {
     String[] about = row.about().split("/", 3);
     String id = about[1];
     String agency = about[2];

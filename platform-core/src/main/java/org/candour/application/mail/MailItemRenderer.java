@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.candour.application.notes.NoteService;
 import org.candour.application.notes.PrivateNote;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -52,7 +52,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
   }
 
   private Optional<MailItem> render(OutboxRow row, CaseRow caseRow) {
-    PartnershipData.Loaded loaded = context.data().caseFile(caseRow, context.now());
+    LoadedCase loaded = context.data().cases().load(caseRow, context.now());
     return render(row, caseRow, loaded)
         .map(
             item ->
@@ -61,7 +61,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
                     : item);
   }
 
-  private Optional<MailItem> render(OutboxRow row, CaseRow caseRow, PartnershipData.Loaded loaded) {
+  private Optional<MailItem> render(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
     MailKind kind = MailKind.of(row.kind());
     if (AuditConcernNotifier.handles(row.about())) {
       return AuditConcernNotifier.render(row, caseRow.reference(), loaded);
@@ -139,7 +139,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (caseRow.isEmpty()) {
       return Optional.empty();
     }
-    Assessment assessment = context.data().caseFile(caseRow.get(), context.now()).assessment();
+    Assessment assessment = context.data().cases().load(caseRow.get(), context.now()).assessment();
     return PendingTask.in(assessment).stream()
         .filter(task -> task.code().equals(code))
         .findFirst()
@@ -213,7 +213,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
   }
 
   /** Words an action that is still assigned to the recipient, identified only by its number. */
-  private Optional<MailItem> action(OutboxRow row, CaseRow caseRow, PartnershipData.Loaded loaded) {
+  private Optional<MailItem> action(OutboxRow row, CaseRow caseRow, LoadedCase loaded) {
     CaseFile caseFile = loaded.caseFile();
     ActionOwners owners = ActionOwners.of(caseFile, authority(caseFile));
     Predicate<PersonId> hasAccess =

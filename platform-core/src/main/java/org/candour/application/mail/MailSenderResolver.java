@@ -42,7 +42,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     for (OutboxRow row : rows) {
       Optional<CaseRow> caseRow = context.tx().cases().byId(context.p(), row.subject());
       if (caseRow.isPresent()) {
-        CaseFile caseFile = data.caseFile(caseRow.get(), context.now()).caseFile();
+        CaseFile caseFile = data.cases().load(caseRow.get(), context.now()).caseFile();
         members.removeAll(Engine.access(caseFile).excluded().keySet());
         entries.addAll(caseFile.journal());
       } else if (MailKind.of(row.kind()) == MailKind.INVITED) {

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -24,11 +24,7 @@ import org.candour.engine.validation.Authority;
  * in the case. A recipient without access is not given its reference, and is told whom to ask.
  */
 record PolicyRecipientMailRenderer(
-    Instant now,
-    MailSender sender,
-    OutboxRow row,
-    String reference,
-    PartnershipData.Loaded loaded) {
+    Instant now, MailSender sender, OutboxRow row, String reference, LoadedCase loaded) {
   Optional<MailItem> render() {
     if (Engine.access(loaded.caseFile()).excluded().containsKey(row.person())) {
       return Optional.empty();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;
@@ -79,7 +79,7 @@ public final class ReportNotifier {
   }
 
   /** Returns empty if the report no longer awaits the recipient. */
-  static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
+  static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
     if (row.about().equals(SECTIONS)) {
       return sectionsItem(
           ReportTask.ofSections(loaded.assessment(), loaded.journal().entries(), row.person()));

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.commission.Commission;
@@ -29,7 +29,7 @@ public final class ReviewerNotifier {
   }
 
   /** Returns empty if the entry was withdrawn or the request has been answered. */
-  static Optional<MailItem> render(OutboxRow row, String reference, PartnershipData.Loaded loaded) {
+  static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
     long place = Long.parseLong(row.about().substring(KEY_PREFIX.length()));
     List<KnownEntry> journal = KnownEntry.upTo(Instant.MAX, loaded.journal().entries());
     return journal.stream()

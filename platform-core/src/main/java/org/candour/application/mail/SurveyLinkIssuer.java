@@ -91,7 +91,7 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
     long recipient = Long.parseLong(about[3]);
     Course course =
         new LearningJournal(
-                context.data().caseFile(row.subject(), context.now()).journal().entries())
+                context.data().cases().load(row.subject(), context.now()).journal().entries())
             .course(survey.review());
     MailItem item =
         MailItem.of(

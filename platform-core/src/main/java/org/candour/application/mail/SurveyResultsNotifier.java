@@ -1,7 +1,7 @@
 package org.candour.application.mail;
 
 import java.util.Optional;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.store.learning.SurveyRepository;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.engine.Engine;
@@ -14,7 +14,7 @@ public final class SurveyResultsNotifier {
   private SurveyResultsNotifier() {}
 
   public static void enqueue(
-      MailEnqueuer context, SurveyRepository.Survey survey, PartnershipData.Loaded loaded) {
+      MailEnqueuer context, SurveyRepository.Survey survey, LoadedCase loaded) {
     ReviewStatus review = loaded.assessment().review(survey.review()).orElseThrow();
     context.enqueue(
         review.type().steps().stream()

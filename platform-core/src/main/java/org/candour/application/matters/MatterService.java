@@ -90,7 +90,7 @@ public record MatterService(CaseService cases, QueryRunner queries) {
     List<CaseRow> rows =
         accessible(request).stream().filter(row -> row.kind().equals(type.id())).toList();
     List<MatterView> matters = new ArrayList<>();
-    for (StoredCase stored : request.data().storedCases(rows)) {
+    for (StoredCase stored : request.data().cases().inBatches(rows)) {
       CaseFile file = stored.caseFile();
       Assessment whole = Engine.assess(file, request.now(), request.now());
       if (Engine.checkAccess(file, whole, request.person()).open()) {

@@ -52,7 +52,7 @@ public record MeetingActionsMatter(CommandContext context) {
   private boolean isFor(CaseRow row, String body, int year) {
     MatterAnswers answers =
         new MatterAnswers(
-            context.data().caseFile(row, context.now()).journal().entries(), Instant.MAX);
+            context.data().cases().load(row, context.now()).journal().entries(), Instant.MAX);
     return answers.group().equals(Optional.of(body))
         && answers.latest(MatterType.YEAR).equals(Optional.of(new Value.Whole(year)));
   }

@@ -11,6 +11,7 @@ import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.AttendanceCommand;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
@@ -134,7 +135,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
         .ifPresent(
             item -> {
               CaseRow row = work.caseOf(item);
-              PartnershipData.Loaded file = work.change().data().caseFile(row.id(), work.now());
+              LoadedCase file = work.change().data().cases().load(row.id(), work.now());
               if (!Engine.access(file.caseFile()).excluded().containsKey(interest.person())) {
                 work.cases()
                     .appendIfAccepted(

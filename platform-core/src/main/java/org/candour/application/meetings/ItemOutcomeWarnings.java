@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.journal.Sitting;
 import org.candour.engine.Engine;
@@ -27,7 +27,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
     for (ItemStanding item : meeting.items()) {
       if (request.reads(item.caseId(), item.review())
           && !item.concluded().equals(Optional.of(MeetingStatus.NOT_SHOWN))) {
-        PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+        LoadedCase file = request.data().cases().load(item.caseId(), request.now());
         if (Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
             .isEmpty()) {
           unsure.put(item.item(), warnings(item, file));
@@ -37,7 +37,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
     return unsure;
   }
 
-  private List<String> warnings(ItemStanding item, PartnershipData.Loaded file) {
+  private List<String> warnings(ItemStanding item, LoadedCase file) {
     if (file.assessment().mistake().isPresent()) {
       return List.of(
           "This case was closed because it was opened by mistake, so there is nothing to decide.");
@@ -55,7 +55,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
     return sitting.meeting().equals(meeting.meeting()) && sitting.item().equals(item.item());
   }
 
-  private static List<String> warnings(KnownEntry last, PartnershipData.Loaded file) {
+  private static List<String> warnings(KnownEntry last, LoadedCase file) {
     if (last.withdrawn()) {
       return List.of(
           "The outcome recorded for this item has been withdrawn.",

@@ -67,7 +67,7 @@ public final class MatterFollowUp {
               .ofType(context.partnership(), type.id())) {
         if (row.status().equals("open")) {
           Optional<ReviewStatus> matter =
-              context.data().caseFile(row, context.now()).assessment().matter();
+              context.data().cases().load(row, context.now()).assessment().matter();
           listed |= matter.isPresent() && listEscalated(context, row, matter.get());
         }
       }

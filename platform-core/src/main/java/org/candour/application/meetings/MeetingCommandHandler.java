@@ -129,7 +129,8 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     if (!change().request().hasAccess(caseId)) {
       throw noSuchItem();
     }
-    Optional<Reason> held = Engine.erasureHold(change().data().caseFile(caseId, now()).caseFile());
+    Optional<Reason> held =
+        Engine.erasureHold(change().data().cases().load(caseId, now()).caseFile());
     if (held.isPresent() && change().caller().inBusinessUnit()) {
       throw new RollbackException(new Outcome.Refused<>(List.of(held.get())));
     }

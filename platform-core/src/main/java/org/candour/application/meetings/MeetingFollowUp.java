@@ -75,7 +75,7 @@ record MeetingFollowUp(MeetingCommandHandler work) {
       String item, MeetingCommandHandler.UpdatedMeeting updated) {
     CaseRow row = work.caseOf(status(updated).flatMap(meeting -> meeting.item(item)).orElseThrow());
     return MatterFollowUp.after(
-            work.change(), row, work.change().data().caseFile(row, work.now()).assessment())
+            work.change(), row, work.change().data().cases().load(row, work.now()).assessment())
         ? new MeetingCommandHandler.UpdatedMeeting(work.journal(), updated.meeting())
         : updated;
   }
@@ -96,7 +96,8 @@ record MeetingFollowUp(MeetingCommandHandler work) {
     List<StepStatus> steps =
         work.change()
             .data()
-            .caseFile(row, work.now())
+            .cases()
+            .load(row, work.now())
             .assessment()
             .review(item.review())
             .map(ReviewStatus::steps)
@@ -116,7 +117,8 @@ record MeetingFollowUp(MeetingCommandHandler work) {
       if (step.state() != StepStatus.State.OPEN || !isMetByMeeting(step.step())) {
         continue;
       }
-      PartnershipData.Journal journal = work.change().data().caseFile(row, work.now()).journal();
+      PartnershipData.Journal journal =
+          work.change().data().cases().load(row, work.now()).journal();
       ProgressEvent.StepDone done =
           new ProgressEvent.StepDone(
               item.review(), step.step().id(), Optional.empty(), Optional.empty(), Map.of());

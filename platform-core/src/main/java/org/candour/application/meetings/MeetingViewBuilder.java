@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.CapacityFormatter;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
@@ -143,7 +144,7 @@ record MeetingViewBuilder(RequestContext request) {
   }
 
   private boolean unseen(ItemStanding item) {
-    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
     PersonId person = request.person();
     return !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person).isEmpty()
         || Engine.visibleTo(file.caseFile(), file.assessment(), person).unseen().stream()
@@ -263,7 +264,7 @@ record MeetingViewBuilder(RequestContext request) {
 
   private String matterTitle(ReviewType type, String reference, ItemStanding item) {
     List<JournalEntry> journal =
-        request.data().caseFile(item.caseId(), request.now()).journal().entries();
+        request.data().cases().load(item.caseId(), request.now()).journal().entries();
     return new MatterAnswers(journal, Instant.MAX)
             .title()
             .filter(title -> request.reads(item.caseId(), item.review()))
@@ -294,7 +295,7 @@ record MeetingViewBuilder(RequestContext request) {
 
   /** Leaves out those without access, who have nothing to declare. */
   private List<PersonId> undeclared(ItemStanding item, List<PersonId> attendees) {
-    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
     return attendees.stream()
         .filter(
             person ->
@@ -306,13 +307,13 @@ record MeetingViewBuilder(RequestContext request) {
 
   /** Returns no challenges until the caller has made the required declarations. */
   private List<Challenge> challenges(ItemStanding item) {
-    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
     return Challenge.unanswered(
         Engine.visibleTo(file.caseFile(), file.assessment(), request.person()).journal());
   }
 
   private boolean declared(ItemStanding item) {
-    PartnershipData.Loaded file = request.data().caseFile(item.caseId(), request.now());
+    LoadedCase file = request.data().cases().load(item.caseId(), request.now());
     return Engine.outstandingDeclarations(file.caseFile(), file.assessment(), request.person())
         .isEmpty();
   }

@@ -175,7 +175,7 @@ public record RecurringDutyCalculator(
     }
     return tx.repository(MatterRepository.class).ofType(p, type).stream()
         .filter(row -> row.status().equals("concluded"))
-        .flatMap(row -> data.caseFile(row, now).assessment().matter().stream())
+        .flatMap(row -> data.cases().load(row, now).assessment().matter().stream())
         .filter(matter -> matter.closed().isEmpty())
         .flatMap(matter -> matter.ended().stream())
         .map(ending -> ending.when().day())
@@ -189,7 +189,7 @@ public record RecurringDutyCalculator(
     List<LocalDate> days = new ArrayList<>();
     for (CaseRow row : tx.repository(MatterRepository.class).ofType(p, type)) {
       if (!row.status().equals(JournalWriter.MISTAKE)) {
-        List<JournalEntry> journal = data.caseFile(row, now).journal().entries();
+        List<JournalEntry> journal = data.cases().load(row, now).journal().entries();
         days.addAll(Diary.oneToOnes(journal));
         journal.stream()
             .filter(entry -> entry.what() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted)

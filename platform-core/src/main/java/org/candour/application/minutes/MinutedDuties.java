@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.request.CommandContext;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
@@ -40,7 +41,7 @@ record MinutedDuties(CommandContext context, String body, String meeting) {
 
   private void complete(MeetingStatus.ItemStanding item) {
     CaseRow row = context.tx().cases().byId(context.partnership(), item.caseId()).orElseThrow();
-    PartnershipData.Loaded loaded = context.data().caseFile(row, context.now());
+    LoadedCase loaded = context.data().cases().load(row, context.now());
     List<JournalEvent> done =
         loaded.assessment().review(item.review()).stream()
             .flatMap(review -> review.steps().stream())

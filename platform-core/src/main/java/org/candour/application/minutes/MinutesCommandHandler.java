@@ -112,7 +112,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
       if (entry.what() instanceof AgendaEvent.ItemListed item
           && item.item().equals(part)
           && RetentionStatus.ended(
-                  context.data().caseFile(item.caseId(), context.now()).journal().entries())
+                  context.data().cases().load(item.caseId(), context.now()).journal().entries())
               .isPresent()) {
         throw refused(
             Reason.integrity(

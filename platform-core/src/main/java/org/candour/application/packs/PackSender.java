@@ -16,6 +16,7 @@ import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.PackNotifier;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.request.CommandContext;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
@@ -92,7 +93,7 @@ record PackSender(
   private Map<String, Boolean> suggestedAnswers(List<PapersTask> tasks) {
     Map<String, Boolean> answers = new HashMap<>();
     for (PapersTask task : tasks.stream().filter(t -> t.obstacle().isEmpty()).toList()) {
-      PartnershipData.Loaded loaded = request.data().caseFile(task.row().id(), request.now());
+      LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
       PackedEntries packed =
           new PackedEntries(
               task.row().id(),
@@ -164,7 +165,7 @@ record PackSender(
     own.keySet()
         .retainAll(questions(task).stream().map(question -> question.field().id()).toList());
     Step step = task.status().step();
-    PartnershipData.Loaded loaded = request.data().caseFile(task.row().id(), request.now());
+    LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
     Authority authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
     boolean owns =
@@ -190,7 +191,7 @@ record PackSender(
   }
 
   private List<PathwayQuestion> questions(PapersTask task) {
-    Facts facts = request.data().caseFile(task.row().id(), request.now()).assessment().facts();
+    Facts facts = request.data().cases().load(task.row().id(), request.now()).assessment().facts();
     return task.status().step().asks().stream()
         .filter(question -> question.applies("", facts))
         .toList();
@@ -211,7 +212,8 @@ record PackSender(
     boolean inPack = isInPack(item);
     return request
         .data()
-        .caseFile(row.id(), request.now())
+        .cases()
+        .load(row.id(), request.now())
         .assessment()
         .review(item.review())
         .stream()
@@ -252,7 +254,7 @@ record PackSender(
   }
 
   private boolean reads(PersonId person, MeetingStatus.ItemStanding item) {
-    PartnershipData.Loaded loaded = request.data().caseFile(item.caseId(), request.now());
+    LoadedCase loaded = request.data().cases().load(item.caseId(), request.now());
     return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()
         && Engine.visibility(loaded.caseFile(), loaded.assessment(), person).reads(item.review());
   }

@@ -8,7 +8,7 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.figures.Viewpoint;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.application.summary.ReviewSummaryQuery;
@@ -29,7 +29,7 @@ public final class FigureFreezer {
       return false;
     }
     RequestContext request = context.request();
-    PartnershipData.Loaded loaded = request.data().caseFile(row.id(), request.now());
+    LoadedCase loaded = request.data().cases().load(row.id(), request.now());
     Optional<PeriodReportStatus> due =
         PeriodReportStatus.of(loaded.assessment(), loaded.journal().entries())
             .filter(status -> status.sent() && status.frozen().isEmpty());

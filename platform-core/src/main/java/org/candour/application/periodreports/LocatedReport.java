@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.matters.MatterRepository;
@@ -35,7 +35,7 @@ record LocatedReport(
     Optional<Matter> matter) {
 
   /** The matter of a report that has been started. */
-  record Matter(CaseRow row, PartnershipData.Loaded loaded, PeriodReportStatus status) {}
+  record Matter(CaseRow row, LoadedCase loaded, PeriodReportStatus status) {}
 
   static Optional<LocatedReport> find(RequestContext request, ReportKey key) {
     return all(
@@ -58,7 +58,7 @@ record LocatedReport(
     Map<YearMonth, LocatedReport> reports = new TreeMap<>(Comparator.reverseOrder());
     for (CaseRow row :
         request.tx().repository(MatterRepository.class).ofType(request.partnership(), typeId)) {
-      PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
+      LoadedCase loaded = request.data().cases().load(row, request.now());
       PeriodReportStatus.of(loaded.assessment(), loaded.journal().entries())
           .ifPresent(
               status ->

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.candour.application.figures.ActionGroups;
 import org.candour.application.figures.CountedRow;
 import org.candour.application.figures.FullReviews;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.reports.PeriodReportStatus;
@@ -116,8 +116,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
     if (row.kind() != ReviewSummary.Kind.MATTER) {
       return false;
     }
-    PartnershipData.Loaded matter =
-        draft.request.data().caseFile(row.subject(), draft.request.now());
+    LoadedCase matter = draft.request.data().cases().load(row.subject(), draft.request.now());
     return PeriodReportStatus.of(matter.assessment(), matter.journal().entries())
         .filter(report -> report.period().equals(draft.period.previous()))
         .isPresent();

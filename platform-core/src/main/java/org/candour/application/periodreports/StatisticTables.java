@@ -221,7 +221,13 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
         continue;
       }
       List<JournalEntry> journal =
-          draft.request.data().caseFile(review.subject(), draft.request.now()).journal().entries();
+          draft
+              .request
+              .data()
+              .cases()
+              .load(review.subject(), draft.request.now())
+              .journal()
+              .entries();
       Costs costs =
           new Costs(
               Commission.in(journal, review.review()).costs().lines().stream()
@@ -308,7 +314,13 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
 
   private Optional<KnownEntry> latestAnswer(ReviewSummary review, String question) {
     List<JournalEntry> journal =
-        draft.request.data().caseFile(review.subject(), draft.request.now()).journal().entries();
+        draft
+            .request
+            .data()
+            .cases()
+            .load(review.subject(), draft.request.now())
+            .journal()
+            .entries();
     return new MatterAnswers(journal, Instant.MAX)
         .entries().stream()
             .filter(known -> known.what().answers().containsKey(question))

@@ -190,7 +190,7 @@ public class PublicPageService {
 
   private static Optional<String> reference(RequestContext request, ReleaseRow release) {
     return release.kind() != ReleaseKind.MEETING && request.hasAccess(release.subject())
-        ? request.data().caseFile(release.subject(), request.now()).assessment().reference()
+        ? request.data().cases().load(release.subject(), request.now()).assessment().reference()
         : Optional.empty();
   }
 

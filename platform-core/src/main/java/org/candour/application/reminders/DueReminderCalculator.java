@@ -98,7 +98,8 @@ record DueReminderCalculator(MailEnqueuer context) {
         ? defaultSchedule()
         : context
             .data()
-            .caseFile(item.subject(), context.now())
+            .cases()
+            .load(item.subject(), context.now())
             .assessment()
             .review(item.row().review().orElse(ReviewType.OF_CASE))
             .flatMap(review -> review.type().mails(step).reminders())

@@ -20,6 +20,7 @@ import org.candour.application.mail.OutboxRow.State;
 import org.candour.application.request.Caller;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.CommandContext;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
@@ -128,7 +129,7 @@ public record NoticeService(QueryRunner queries) {
   }
 
   private static boolean noRecipientsRemain(MailEnqueuer context, OutboxRow outboxRow) {
-    PartnershipData.Loaded loaded = context.data().caseFile(outboxRow.subject(), context.now());
+    LoadedCase loaded = context.data().cases().load(outboxRow.subject(), context.now());
     ReviewStepKey key = NoticeQueries.step(outboxRow);
     return loaded
         .assessment()
@@ -160,7 +161,8 @@ public record NoticeService(QueryRunner queries) {
               MailEnqueuer context = mailEnqueuer(partnership, tx);
               return context
                   .data()
-                  .caseFile(outboxRow.subject(), context.now())
+                  .cases()
+                  .load(outboxRow.subject(), context.now())
                   .journal()
                   .entries()
                   .stream()
@@ -191,7 +193,7 @@ public record NoticeService(QueryRunner queries) {
                 new CaseCommandHandler(new CommandContext(request, reportedAt(last)))
                     .appendIfAccepted(
                         row.orElseThrow(),
-                        context.data().caseFile(outboxRow.subject(), context.now()).journal(),
+                        context.data().cases().load(outboxRow.subject(), context.now()).journal(),
                         List.of(
                             StepDone.byMail(
                                 step.review(),

@@ -8,7 +8,7 @@ import org.candour.application.actions.ActionAccessPolicy;
 import org.candour.application.mail.ActionNotifier;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.MailKind;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.actions.ActionFilter;
 import org.candour.application.store.actions.ActionItem;
@@ -42,7 +42,7 @@ record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedul
   }
 
   private void notifyRecipients(ActionItem item, Reminder reminder) {
-    PartnershipData.Loaded loaded = context.data().caseFile(item.row().caseId(), context.now());
+    LoadedCase loaded = context.data().cases().load(item.row().caseId(), context.now());
     loaded
         .assessment()
         .plan()
@@ -58,7 +58,7 @@ record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedul
   private void notifyRecipients(
       ActionItem item,
       Reminder reminder,
-      PartnershipData.Loaded loaded,
+      LoadedCase loaded,
       ReviewStatus review,
       ActionStatus action) {
     Authority authority =
@@ -80,7 +80,7 @@ record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedul
   }
 
   private static Set<PersonId> resolveRecipients(
-      Collection<Owner> recipients, PartnershipData.Loaded loaded, ReviewStatus review) {
+      Collection<Owner> recipients, LoadedCase loaded, ReviewStatus review) {
     return recipients.stream()
         .flatMap(
             who -> Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who).stream())

@@ -3,7 +3,7 @@ package org.candour.application.reminders;
 import java.util.Comparator;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.MailKind;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.store.DueItem;
 import org.candour.domain.pathway.ReminderSchedule.Reminder;
 import org.candour.domain.pathway.ReviewType;
@@ -22,8 +22,7 @@ record OverdueWorkNotifier(MailEnqueuer context, DueReminderCalculator schedules
         .filter(turn -> turn.overdue() && !turn.tells().isEmpty())
         .ifPresent(
             turn -> {
-              PartnershipData.Loaded loaded =
-                  context.data().caseFile(item.subject(), context.now());
+              LoadedCase loaded = context.data().cases().load(item.subject(), context.now());
               loaded
                   .assessment()
                   .review(item.row().review().orElse(ReviewType.OF_CASE))
@@ -32,7 +31,7 @@ record OverdueWorkNotifier(MailEnqueuer context, DueReminderCalculator schedules
   }
 
   private void notifyRecipients(
-      DueItem item, Reminder turn, PartnershipData.Loaded loaded, ReviewStatus review) {
+      DueItem item, Reminder turn, LoadedCase loaded, ReviewStatus review) {
     context.enqueue(
         turn.tells().stream()
             .flatMap(

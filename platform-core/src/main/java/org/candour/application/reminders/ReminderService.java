@@ -22,6 +22,7 @@ import org.candour.application.notes.NoteService;
 import org.candour.application.notes.PrivateTask;
 import org.candour.application.request.Caller;
 import org.candour.application.request.Clocks;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
@@ -262,7 +263,7 @@ public record ReminderService(QueryRunner queries) {
   }
 
   private static boolean hasAccess(MailEnqueuer context, String caseId, PersonId person) {
-    PartnershipData.Loaded loaded = context.data().caseFile(caseId, context.now());
+    LoadedCase loaded = context.data().cases().load(caseId, context.now());
     return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open();
   }
 

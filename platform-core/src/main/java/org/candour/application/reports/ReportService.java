@@ -11,7 +11,7 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.ReportCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandRunner;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
@@ -128,13 +128,13 @@ public record ReportService(CommandRunner runner, QueryRunner queries) {
       String review = key.review().split("/", 2)[0];
       if (key.review().startsWith(review + ReportTaskRepository.SECTION)) {
         if (request.hasAccess(key.caseId())) {
-          PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
+          LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
           tasks.addAll(
               ReportTask.ofSections(
                   loaded.assessment(), loaded.journal().entries(), request.person()));
         }
       } else if (request.reads(key.caseId(), review)) {
-        PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
+        LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
         if (!review.equals(key.review())) {
           tasks.addAll(
               ReportTask.ofReleases(

@@ -57,11 +57,6 @@ public final class AssessmentCache {
             AssessedCase::estimatedBytes);
   }
 
-  /** Returns the cache of the node that has this reference data. */
-  public static AssessmentCache of(ReferenceDataCache node) {
-    return node.recentJournals().assessments();
-  }
-
   /** Returns the case with these inputs, building and keeping it if necessary. */
   AssessedCase get(JournalKey key, CaseInputs inputs, Supplier<List<JournalEntry>> entries) {
     return get(key, inputs, entries, cases::put);

@@ -25,11 +25,6 @@ import org.candour.proof.ByteString;
 final class CaseJournalCache {
   private final BoundedCache<PartnershipData.Journal> kept = SharedJournalCache.storage();
   private final SharedJournalCache byLastEntry = new SharedJournalCache(kept);
-  private final AssessmentCache assessments = new AssessmentCache();
-
-  AssessmentCache assessments() {
-    return assessments;
-  }
 
   /** Returns a case's journal, without personal values, at least as recent as the given row. */
   PartnershipData.Journal load(PartnershipId partnership, CaseRow row, JournalRepository journals) {

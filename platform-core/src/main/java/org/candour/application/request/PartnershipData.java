@@ -1,9 +1,7 @@
 package org.candour.application.request;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,7 +11,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.journal.JournalReader;
-import org.candour.application.journal.JournalWriter;
 import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.PersonRow;
@@ -37,7 +34,6 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.WorkingCalendar;
 import org.candour.engine.Engine;
-import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
@@ -60,13 +56,9 @@ public final class PartnershipData {
   private final Appointments appointments;
   private final boolean closed;
   private final boolean hasAccountRequests;
-  private final Map<String, Loaded> cases = new HashMap<>();
   private final Map<List<Object>, AccessProfile> profiles = new HashMap<>();
   private final Map<LocalDate, Map<PersonId, Set<PersonId>>> coverByDay = new HashMap<>();
-  private final Set<String> created = new HashSet<>();
-  private final Set<String> written = new HashSet<>();
-  private final CaseJournalCache cache;
-  private final AssessmentCache assessments;
+  private final CaseLoader cases;
   private final Function<StoredCalendar, WorkingCalendar> versions;
   private final Set<PersonId> reached;
   private final Map<PersonId, PersonRow> contactDetails;
@@ -103,14 +95,17 @@ public final class PartnershipData {
     this.contacts = data.contacts();
     this.accounts = data.accounts();
     this.referenceDataCache = referenceDataCache;
-    this.cache = referenceDataCache.recentJournals();
-    this.assessments = cache.assessments();
+    this.cases = new CaseLoader(p, tx, this, referenceDataCache);
     this.versions = version -> referenceDataCache.calendar(data.region(), version);
   }
 
   /** Returns a new view that includes this transaction's changes to people and organisations. */
   PartnershipData reloaded(java.time.Instant now) {
     return new PartnershipData(p, tx, referenceDataCache, referenceDataCache.uncached(p, tx, now));
+  }
+
+  public CaseLoader cases() {
+    return cases;
   }
 
   PersonAccounts accounts() {
@@ -243,64 +238,17 @@ public final class PartnershipData {
   }
 
   /**
-   * The cases of these rows, loaded in batches as the list is iterated. Iterate once, inside this
-   * transaction, and keep only what is derived from each case.
+   * Removes the values that these events erase from the database and from this node's memory.
+   *
+   * @param journal the entries as they were before the erasure
    */
-  public List<StoredCase> storedCases(List<CaseRow> rows) {
-    return new BatchedCases(rows, ids -> tx.journals().valueSizes(p, ids), this::loadBatch);
-  }
-
-  /**
-   * The same for the cases on a page, which are taken from the shared caches and added to them
-   * while they have room. Work on all of a partnership's cases would fill them.
-   */
-  public List<StoredCase> listedCases(List<CaseRow> rows) {
-    return written.isEmpty() && rows.size() <= BatchedCases.MAX_CASES
-        ? new BatchedCases(rows, ids -> tx.journals().valueSizes(p, ids), this::loadCachedBatch)
-        : storedCases(rows);
-  }
-
-  private List<StoredCase> loadBatch(List<CaseRow> rows) {
-    Map<String, List<StoredEntry>> entries =
-        tx.journals().ofAll(p, rows.stream().map(CaseRow::id).toList()).stream()
-            .collect(Collectors.groupingBy(StoredEntry::subject));
-    Map<String, List<StoredValue>> values = valuesOf(rows);
-    List<StoredCase> batch = new ArrayList<>();
-    for (CaseRow row : rows) {
-      List<JournalEntry> journal =
-          JournalReader.read(
-              JournalSubject.ofCase(row.id()),
-              entries.getOrDefault(row.id(), List.of()),
-              values.getOrDefault(row.id(), List.of()));
-      batch.add(new StoredCase(row.reference(), asCaseFile(row.id(), journal)));
-    }
-    return batch;
-  }
-
-  private List<StoredCase> loadCachedBatch(List<CaseRow> rows) {
-    Map<String, Journal> journals = cache.loadAll(p, rows, tx.journals());
-    Map<String, List<StoredValue>> valuesByCase = valuesOf(rows);
-    List<StoredCase> batch = new ArrayList<>();
-    for (CaseRow row : rows) {
-      Journal sealed = journals.getOrDefault(row.id(), Journal.empty());
-      List<StoredValue> values = valuesByCase.getOrDefault(row.id(), List.of());
-      AssessedCase shared =
-          assessments.getListed(
-              new JournalKey(p, row.id()),
-              inputs(sealed.head(), values),
-              () -> JournalReader.withPersonalValues(sealed.entries(), values));
-      batch.add(StoredCase.cached(row.reference(), shared));
-    }
-    return batch;
-  }
-
-  private Map<String, List<StoredValue>> valuesOf(List<CaseRow> rows) {
-    return tx.journals().valuesOfAll(p, rows.stream().map(CaseRow::id).toList()).stream()
-        .collect(Collectors.groupingBy(StoredValue::subject));
-  }
-
-  private CaseInputs inputs(ByteString head, List<StoredValue> values) {
-    return new CaseInputs(head, values, history, calendar, appointments);
+  public void eraseValues(
+      String subject,
+      List<JournalEntry> journal,
+      List<JournalEvent> events,
+      java.time.Instant now) {
+    new PersonalValueEraser(p, tx).remove(subject, journal, events, now);
+    cases.erased(subject);
   }
 
   /** Finds a case by its exact reference or by a loosely typed form of it. */
@@ -336,127 +284,6 @@ public final class PartnershipData {
         .getOrDefault("case reference", partnership.value().toUpperCase(Locale.ROOT));
   }
 
-  /** A case as loaded in this transaction. */
-  public static final class Loaded {
-    private final AssessedCase shared;
-    private final Assessment assessment;
-
-    private Loaded(AssessedCase shared, java.time.Instant now) {
-      this.shared = shared;
-      this.assessment = shared.at(now);
-    }
-
-    public Journal journal() {
-      return new Journal(caseFile().journal(), shared.inputs().head());
-    }
-
-    public CaseFile caseFile() {
-      return shared.caseFile();
-    }
-
-    public Assessment assessment() {
-      return assessment;
-    }
-
-    AccessDecision accessOf(PersonId person) {
-      return shared.forReader(
-          person,
-          AccessDecision.class,
-          assessment.about(),
-          () -> Engine.checkAccess(caseFile(), assessment, person));
-    }
-  }
-
-  /** Loads a case, caching it until it is written to. */
-  public Loaded caseFile(String caseId, java.time.Instant now) {
-    return cases.computeIfAbsent(caseId, id -> loaded(id, cache.load(p, id, tx.journals()), now));
-  }
-
-  /** Loads a case from its row, which is faster if the journal is in the shared cache. */
-  public Loaded caseFile(CaseRow row, java.time.Instant now) {
-    return written.contains(row.id())
-        ? caseFile(row.id(), now)
-        : cases.computeIfAbsent(row.id(), id -> loaded(id, cache.load(p, row, tx.journals()), now));
-  }
-
-  private Loaded loaded(String id, Journal sealed, java.time.Instant now) {
-    List<StoredValue> values = tx.journals().values(p, id);
-    AssessedCase shared =
-        assessments.get(
-            new JournalKey(p, id),
-            inputs(sealed.head(), values),
-            () -> JournalReader.withPersonalValues(sealed.entries(), values));
-    return new Loaded(shared, now);
-  }
-
-  /**
-   * Returns the assessment already calculated for exactly this journal in this transaction, if any.
-   */
-  public Optional<Assessment> cachedAssessment(String caseId, Journal journal) {
-    return Optional.ofNullable(cases.get(caseId))
-        .filter(loaded -> loaded.journal().head().equals(journal.head()))
-        .map(Loaded::assessment);
-  }
-
-  /** Marks a case as created in this transaction, so that only its own rows can refer to it. */
-  public void markCreated(String caseId) {
-    created.add(caseId);
-  }
-
-  public boolean isNew(String caseId) {
-    return created.contains(caseId);
-  }
-
-  /**
-   * Adds newly appended entries to the caches, in the form in which the next request will read
-   * them.
-   *
-   * @return the case with those entries; empty if this transaction had not loaded it
-   */
-  public Optional<Loaded> appended(
-      String caseId, JournalWriter.Appended stored, java.time.Instant now) {
-    JournalKey key = new JournalKey(p, caseId);
-    Loaded before = cases.get(caseId);
-    markChanged(caseId);
-    List<JournalEntry> sealed =
-        JournalReader.withCommitments(JournalSubject.ofCase(caseId), stored.entries());
-    cache.appended(key, stored.previous(), sealed, stored.head());
-    if (before == null || !before.journal().head().equals(stored.previous())) {
-      return Optional.empty();
-    }
-    List<StoredValue> values = new ArrayList<>(before.shared.inputs().values());
-    values.addAll(stored.values());
-    // a new entry may repeat the commitment to an earlier value
-    Journal journal =
-        before.journal().plus(JournalReader.withPersonalValues(sealed, values), stored.head());
-    Loaded after =
-        new Loaded(assessments.get(key, inputs(stored.head(), values), journal::entries), now);
-    cases.put(caseId, after);
-    return Optional.of(after);
-  }
-
-  /**
-   * Removes the values that these events erase from the database and from this node's memory. All
-   * the partnership's cases are evicted, since they also refer to its people and organisations.
-   *
-   * @param journal the entries as they were before the erasure
-   */
-  public void eraseValues(
-      String subject,
-      List<JournalEntry> journal,
-      List<JournalEvent> events,
-      java.time.Instant now) {
-    new PersonalValueEraser(p, tx).remove(subject, journal, events, now);
-    markChanged(subject);
-    assessments.evict(p);
-  }
-
-  /** Marks a case as written to, which evicts it from this transaction's cache. */
-  public void markChanged(String caseId) {
-    written.add(caseId);
-    cases.remove(caseId);
-  }
-
   /**
    * Returns a body's journal with summaries of the cases on its agenda. Only the cases of the given
    * meeting are loaded.
@@ -485,7 +312,7 @@ public final class PartnershipData {
   }
 
   public BodyFile.CaseSummary summary(String caseId, java.time.Instant now) {
-    Loaded file = caseFile(caseId, now);
+    LoadedCase file = cases.load(caseId, now);
     Assessment assessment = file.assessment();
     return new BodyFile.CaseSummary(
         assessment.facts(),

@@ -49,7 +49,8 @@ public class ReferenceDataCache {
   private final Map<ByteString, Framework> byHash = new ConcurrentHashMap<>();
   private final Map<CalendarKey, WorkingCalendar> calendars = new ConcurrentHashMap<>();
   private final Map<PartnershipId, ReferenceData> lastRead = new ConcurrentHashMap<>();
-  private final CaseJournalCache recentJournals = new CaseJournalCache();
+  private final CaseJournalCache caseJournals = new CaseJournalCache();
+  private final AssessmentCache assessments = new AssessmentCache();
   private final SharedJournalCache sharedJournals = new SharedJournalCache();
   private final PolicyTextService texts;
 
@@ -199,8 +200,12 @@ public class ReferenceDataCache {
     return sharedJournals;
   }
 
-  CaseJournalCache recentJournals() {
-    return recentJournals;
+  CaseJournalCache caseJournals() {
+    return caseJournals;
+  }
+
+  public AssessmentCache assessments() {
+    return assessments;
   }
 
   /** Returns the names of everyone known to the partnership, by person id. */

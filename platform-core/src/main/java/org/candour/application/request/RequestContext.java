@@ -83,7 +83,7 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   }
 
   public Optional<OpenedCase> open(CaseRow row) {
-    PartnershipData.Loaded file = data.caseFile(row, now);
+    LoadedCase file = data.cases().load(row, now);
     AccessDecision access = file.accessOf(person());
     return access.open()
         ? Optional.of(
@@ -99,20 +99,20 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
 
   /** Returns whether the caller has access to the case. */
   public boolean hasAccess(String caseId) {
-    PartnershipData.Loaded file = data.caseFile(caseId, now);
+    LoadedCase file = data.cases().load(caseId, now);
     return file.accessOf(person()).open();
   }
 
   /** Whether they have access to the case of this id and read this review of it in full. */
   public boolean reads(String caseId, String review) {
-    PartnershipData.Loaded file = data.caseFile(caseId, now);
+    LoadedCase file = data.cases().load(caseId, now);
     return hasAccess(caseId)
         && Engine.visibility(file.caseFile(), file.assessment(), person()).reads(review);
   }
 
   /** Returns whether the caller has a conflict of interest in the case. */
   public boolean isExcluded(String caseId) {
-    PartnershipData.Loaded file = data.caseFile(caseId, now);
+    LoadedCase file = data.cases().load(caseId, now);
     return Engine.access(file.caseFile()).excluded().containsKey(person());
   }
 }

@@ -42,7 +42,7 @@ record RetentionListBuilder(RetentionQueries records) {
     List<Row> held = new ArrayList<>();
     List<Row> past = expiredCases(scope);
     for (StoredCase storedCase :
-        data.storedCases(request.tx().cases().onHold(request.partnership(), scope))) {
+        data.cases().inBatches(request.tx().cases().onHold(request.partnership(), scope))) {
       held.add(records.row(storedCase.reference(), status(storedCase)));
     }
     data.history().versions().stream()
@@ -74,7 +74,7 @@ record RetentionListBuilder(RetentionQueries records) {
     List<Row> past = new ArrayList<>();
     for (int from = 0; from < rows.size() && past.size() <= MAX_LISTED; from += MAX_LISTED) {
       List<CaseRow> caseRows = rows.subList(from, Math.min(rows.size(), from + MAX_LISTED));
-      for (StoredCase storedCase : request().data().storedCases(caseRows)) {
+      for (StoredCase storedCase : request().data().cases().inBatches(caseRows)) {
         RetentionStatus retentionStatus = status(storedCase);
         if (retentionStatus.isExpired(records.today())) {
           past.add(records.row(storedCase.reference(), retentionStatus));

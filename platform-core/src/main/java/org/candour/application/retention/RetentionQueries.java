@@ -143,7 +143,7 @@ record RetentionQueries(RequestContext request) {
             .filter(other -> !other.equals(caseId))
             .allMatch(
                 other ->
-                    Engine.erasureHold(request.data().caseFile(other, request.now()).caseFile())
+                    Engine.erasureHold(request.data().cases().load(other, request.now()).caseFile())
                         .isEmpty());
   }
 

@@ -15,7 +15,7 @@ import org.candour.application.organisations.Contact;
 import org.candour.application.people.ContactEnroller;
 import org.candour.application.people.EnrolledContact;
 import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.pathway.Owner;
@@ -31,7 +31,7 @@ import org.candour.engine.text.NameComparator;
 final class RequestReceiptBuilder {
   private final CommandContext context;
   private final ReturnRequestCommand command;
-  private final PartnershipData.Loaded loaded;
+  private final LoadedCase loaded;
   private final RespondentFinder finder;
   private final List<EnrolledContact> enrolled;
   private final Set<PersonId> invitedNow;
@@ -46,7 +46,7 @@ final class RequestReceiptBuilder {
       List<EnrolledContact> enrolled) {
     this.context = context;
     this.command = command;
-    this.loaded = context.data().caseFile(row, context.now());
+    this.loaded = context.data().cases().load(row, context.now());
     this.finder = new RespondentFinder(context.request(), row);
     this.enrolled = enrolled;
     this.invitedNow =

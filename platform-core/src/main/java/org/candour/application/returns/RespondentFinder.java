@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.organisations.AgencyContacts;
 import org.candour.application.organisations.Contact;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.body.appointment.Appointment;
@@ -22,14 +22,14 @@ import org.candour.engine.validation.Authority;
 /** Finds who can respond for each agency in one case. */
 final class RespondentFinder {
   private final RequestContext request;
-  private final PartnershipData.Loaded loaded;
+  private final LoadedCase loaded;
   private final Authority authority;
   private final Function<PersonId, AccessDecision> access;
   private final AgencyContacts contacts;
 
   RespondentFinder(RequestContext request, CaseRow row) {
     this.request = request;
-    this.loaded = request.data().caseFile(row, request.now());
+    this.loaded = request.data().cases().load(row, request.now());
     this.authority =
         Authority.at(request.now(), request.data().history(), request.data().appointments());
     this.access = Engine.accessChecker(loaded.caseFile(), loaded.assessment());

@@ -87,7 +87,8 @@ public record AuditSampler(RequestContext request) {
     InclusiveDateRange period = new InclusiveDateRange(frame.from(), frame.to());
     return request
         .data()
-        .storedCases(request.tx().cases().received(partnership(), period.start(), period.end()));
+        .cases()
+        .inBatches(request.tx().cases().received(partnership(), period.start(), period.end()));
   }
 
   private List<JournalEntry> journal() {
@@ -134,7 +135,7 @@ public record AuditSampler(RequestContext request) {
             .flatMap(r -> request.tx().cases().byReference(partnership(), r).stream())
             .collect(Collectors.toMap(CaseRow::reference, Function.identity()));
     Map<String, StoredCase> open =
-        request.data().storedCases(List.copyOf(rows.values())).stream()
+        request.data().cases().inBatches(List.copyOf(rows.values())).stream()
             .filter(this::hasAccess)
             .collect(Collectors.toMap(StoredCase::reference, Function.identity()));
     SampleDraw sample = new SampleDraw(sampleDrawn.seed(), sampleDrawn.size());
@@ -250,7 +251,8 @@ public record AuditSampler(RequestContext request) {
         isVisibleToCaller()
             ? request
                 .data()
-                .storedCases(
+                .cases()
+                .inBatches(
                     sampleDrawn.drawn().stream()
                         .flatMap(r -> request.tx().cases().byReference(partnership(), r).stream())
                         .toList())

@@ -41,7 +41,7 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
         request.tx().cases().received(request.partnership(), period.start(), period.end());
     Instant now = queries.now();
     List<List<ReviewFigures>> cases =
-        request.data().storedCases(rows).stream()
+        request.data().cases().inBatches(rows).stream()
             .filter(
                 storedCase ->
                     !Engine.access(storedCase.caseFile()).excluded().containsKey(request.person()))

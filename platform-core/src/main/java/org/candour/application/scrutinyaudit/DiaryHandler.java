@@ -75,7 +75,7 @@ record DiaryHandler(CommandContext context) {
             .orElseGet(() -> ScrutinyAuditService.open(context, type, type.name()));
     CaseCommandHandler.UpdatedCase updated =
         new CaseCommandHandler(context)
-            .append(row, context.data().caseFile(row, context.now()).journal(), events);
+            .append(row, context.data().cases().load(row, context.now()).journal(), events);
     MatterFollowUp.after(context, updated.row(), updated.assessment());
   }
 

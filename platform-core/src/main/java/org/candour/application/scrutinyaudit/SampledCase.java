@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.CaseRow;
 import org.candour.domain.criteria.Value;
@@ -26,7 +26,7 @@ record SampledCase(
     RequestContext request,
     String audit,
     CaseRow row,
-    PartnershipData.Loaded loaded,
+    LoadedCase loaded,
     AuditedDecision decision) {
 
   /** Returns empty if the case has to be left out. */
@@ -37,7 +37,7 @@ record SampledCase(
         .caseOf(reference)
         .flatMap(
             row -> {
-              PartnershipData.Loaded loaded = request.data().caseFile(row, request.now());
+              LoadedCase loaded = request.data().cases().load(row, request.now());
               return loaded
                   .assessment()
                   .review(review)

@@ -83,7 +83,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
                 new ReferralCommand.Refer(
                     type.id(), "", Map.of(), Map.of(MatterType.TITLE, new Value.Text(title))))
             .row();
-    context.data().markChanged(row.id());
+    context.data().cases().markChanged(row.id());
     return row;
   }
 

@@ -14,6 +14,7 @@ import org.candour.application.files.AttachmentService;
 import org.candour.application.files.FileView;
 import org.candour.application.publication.NameCheck;
 import org.candour.application.reports.ReviewRecord;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.domain.body.Attendee;
@@ -57,7 +58,7 @@ final class WorksheetBuilder {
   WorksheetBuilder(SampledCase sampled) {
     this.sampled = sampled;
     this.request = sampled.request();
-    PartnershipData.Loaded loaded = sampled.loaded();
+    LoadedCase loaded = sampled.loaded();
     this.view =
         new CaseViewBuilder(request)
             .ofCase(

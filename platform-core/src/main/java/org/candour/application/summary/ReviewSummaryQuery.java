@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.candour.application.request.Caller;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PrimaryRole;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessScope;
@@ -126,7 +126,7 @@ public record ReviewSummaryQuery(RequestContext request) {
     if (!summary.blind()) {
       return false;
     }
-    PartnershipData.Loaded loaded = request.data().caseFile(key.caseId(), request.now());
+    LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
     return Engine.visibleTo(
             loaded.caseFile(), loaded.assessment(), loaded.assessment(), request.person())
         .unseen()

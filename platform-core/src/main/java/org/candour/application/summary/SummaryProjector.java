@@ -23,7 +23,7 @@ public record SummaryProjector(
   public Map<String, CaseSummary> rebuild(String afterId, int most) {
     SummaryRepository repository = tx.repository(SummaryRepository.class);
     List<CaseRow> rows = repository.outdated(partnership, afterId, most);
-    List<StoredCase> cases = data.storedCases(rows);
+    List<StoredCase> cases = data.cases().inBatches(rows);
     Map<String, CaseSummary> rebuilt = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       CaseFile caseFile = cases.get(i).caseFile();

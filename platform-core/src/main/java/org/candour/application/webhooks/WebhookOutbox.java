@@ -12,6 +12,7 @@ import org.candour.application.mail.OutboxDelivery;
 import org.candour.application.mail.OutboxRepository;
 import org.candour.application.mail.OutboxRow;
 import org.candour.application.request.Clocks;
+import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.CaseRow;
@@ -155,9 +156,9 @@ public class WebhookOutbox {
       return Optional.of(new RecordedChange(webhook.setAt(), Optional.empty()));
     }
     Optional<CaseRow> caseRow = tx.cases().byId(partnership, row.subject());
-    Optional<PartnershipData.Loaded> file =
+    Optional<LoadedCase> file =
         caseRow
-            .map(found -> data.caseFile(found, now))
+            .map(found -> data.cases().load(found, now))
             .filter(
                 found ->
                     Engine.checkAccess(found.caseFile(), found.assessment(), webhook.person())

@@ -47,7 +47,7 @@ record PendingConfirmationQuery(RequestContext request) {
    */
   private Map<String, String> accessibleReferences(List<String> caseIds) {
     List<CaseRow> rows = request.tx().cases().byIds(request.partnership(), caseIds);
-    List<StoredCase> cases = request.data().listedCases(rows);
+    List<StoredCase> cases = request.data().cases().listed(rows);
     Map<String, String> references = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {
       if (hasAccess(cases.get(i))) {

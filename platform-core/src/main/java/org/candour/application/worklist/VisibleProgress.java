@@ -95,7 +95,7 @@ public record VisibleProgress(RequestContext request, AccessScope to) {
 
   private Map<String, CaseProgress> replay(List<CaseRow> cases) {
     Map<String, CaseProgress> progress = new HashMap<>();
-    List<StoredCase> stored = request.data().listedCases(cases);
+    List<StoredCase> stored = request.data().cases().listed(cases);
     for (int i = 0; i < cases.size(); i++) {
       StoredCase listed = stored.get(i);
       progress.put(

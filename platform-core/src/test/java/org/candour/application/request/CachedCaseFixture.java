@@ -100,7 +100,7 @@ final class CachedCaseFixture {
   }
 
   static AssessmentCache.Statistics statistics(Casework node) {
-    return AssessmentCache.of(node.cases().queries().cache()).statistics();
+    return node.cases().queries().cache().assessments().statistics();
   }
 
   TenantUser who(String person) {
