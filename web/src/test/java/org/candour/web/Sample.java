@@ -1,6 +1,7 @@
 package org.candour.web;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Selects a fixed sample of a test's inputs, or all of them in {@code deploy/test whole}. */
@@ -18,5 +19,11 @@ public final class Sample {
   /** Samples the last input. */
   public static <T> Stream<T> last(Stream<T> inputs) {
     return WHOLE ? inputs : inputs.reduce((earlier, later) -> later).stream();
+  }
+
+  public static <T> Stream<T> everyTenth(List<T> inputs) {
+    return IntStream.range(0, inputs.size())
+        .filter(i -> WHOLE || i % 10 == 0)
+        .mapToObj(inputs::get);
   }
 }

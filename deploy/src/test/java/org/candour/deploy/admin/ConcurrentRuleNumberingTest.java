@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Two users each set a quorum, and both forms assign the next free rule number, ST-A-12. */
 @Tag("database")
 @DisplayName("Two new rules have two numbers")
+@Tag("long")
 class ConcurrentRuleNumberingTest {
   private static final String PANEL = "bodies.learning-and-improvement-panel.quorum";
   private static final String BOARD = "bodies.safeguarding-board.quorum";

@@ -41,9 +41,9 @@ final class CanaryCrawl {
   }
 
   /** Crawls, and returns every difference from the table. */
-  List<String> run(Function<Role, List<CrawlEndpoint>> routes) {
+  List<String> run(Set<Role> roles, Function<Role, List<CrawlEndpoint>> routes) {
     problems.addAll(subject.setupFailures());
-    for (Role role : subject.roles()) {
+    for (Role role : roles) {
       if (role == Role.VISITOR) {
         readPublicPage();
         continue;
@@ -55,7 +55,7 @@ final class CanaryCrawl {
       subject.ids("chronology import").forEach(url -> previewImport(role, url));
     }
     checkNothingIsLeftOut();
-    problems.addAll(subject.disclosures().differences(subject.roles()));
+    problems.addAll(subject.disclosures().differences(roles));
     return problems.stream().distinct().toList();
   }
 

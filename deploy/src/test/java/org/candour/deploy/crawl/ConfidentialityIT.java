@@ -34,11 +34,15 @@ import org.junit.jupiter.api.TestInstance;
  * reads pages, API operations, downloads and searches, and the words that it receives are compared
  * with the table in {@link Canary}, for leaks and for text that is wrongly hidden.
  *
- * <p>{@code deploy/test} plays one scenario, in which an asked agency reads every route and the
+ * <p>{@code deploy/test} plays one scenario, in which an asked agency reads every route and five
  * other roles the main channels. {@code deploy/test whole} plays them all.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConfidentialityIT {
+  private static final Set<Role> MAIN_ROLES =
+      EnumSet.of(
+          Role.UNIT, Role.DECIDER, Role.CONFLICTED, Role.REFERRER, Role.RESPONDENT, Role.VISITOR);
+
   private final Set<String> answered = new HashSet<>();
   private final List<CanaryCase> cases = new ArrayList<>();
   private final List<String> differences = new ArrayList<>();
@@ -117,7 +121,9 @@ class ConfidentialityIT {
             .toList();
     String scenario = subject.id("partnership") + " " + subject.id("reference") + ": ";
     new CanaryCrawl(subject, answered)
-        .run(role -> thorough.contains(role) ? read : main)
+        .run(
+            TestScope.WHOLE ? subject.roles() : MAIN_ROLES,
+            role -> thorough.contains(role) ? read : main)
         .forEach(difference -> differences.add(scenario + difference));
   }
 

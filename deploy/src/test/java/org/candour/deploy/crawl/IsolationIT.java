@@ -1,7 +1,6 @@
 package org.candour.deploy.crawl;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,6 +31,7 @@ import org.candour.deploy.launch.TestScope;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -112,7 +112,8 @@ class IsolationIT {
       signIn("the scrutineer", "mk-together", "imran-qureshi"),
       signIn("who answers for an agency", "mk-together", "tom-ferris")
     };
-    Tenant spareMk = tenant(made("mk-together"), dudley.marks(), inMk);
+    Tenant spareMk =
+        tenant(DEPTH == Depth.ONCE ? miltonKeynes : made("mk-together"), dudley.marks(), inMk);
     inDudley = fill(tenant(dudley, miltonKeynes.marks(), operator()), spareMk, spareKent);
     if (DEPTH != Depth.ONCE) {
       Tenant spareDudley = tenant(made("dudley"), miltonKeynes.marks());
@@ -137,6 +138,9 @@ class IsolationIT {
     OwnTenantCrawl each =
         new OwnTenantCrawl(
             operations(), new PageRouteMatcher(PageRouteScanner.ofPages()), filling, keys);
+    if (DEPTH == Depth.ONCE) {
+      return each.discover(home, List.of(fallbacks));
+    }
     TenantTestData forApi = made(partnership);
     TenantTestData forPages = made(partnership);
     List<CrawlEndpoint> routes = each.fill(home, forApi, forPages, List.of(fallbacks));
@@ -198,11 +202,15 @@ class IsolationIT {
   }
 
   @Test
-  void every_endpoint_can_be_called_with_the_tenants_own_data() {
-    assertAll(
-        () -> assertEquals("", filling.report()),
-        () -> assertEquals(Map.of(), foundNowhere, "is found with what is one's own"));
+  void every_endpoint_has_its_values_and_its_form() {
+    assertEquals("", filling.report());
     assertTrue(inDudley.size() > 60, () -> inDudley.size() + " are few");
+  }
+
+  @Test
+  @Tag("long")
+  void every_endpoint_can_be_called_with_the_tenants_own_data() {
+    assertEquals(Map.of(), foundNowhere);
   }
 
   @Test

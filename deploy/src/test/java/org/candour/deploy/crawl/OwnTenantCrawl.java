@@ -73,18 +73,30 @@ final class OwnTenantCrawl {
    */
   List<CrawlEndpoint> fill(
       Tenant home, TenantTestData forApi, TenantTestData forPages, List<Tenant> fallbacks) {
-    readPages(home);
-    fallbacks.forEach(this::readMissingForms);
     List<CrawlEndpoint> filled = new ArrayList<>();
     TenantTestData current = forApi.withCurrentEtags();
-    for (CrawlEndpoint route : everything()) {
+    for (CrawlEndpoint asked : discover(home, fallbacks)) {
       try {
-        CrawlEndpoint asked = posted(route);
         current = asked.headers().contains("If-Match") ? current.withCurrentEtags() : current;
         ask(home.with(isPage(asked) ? forPages : current), asked);
         fallbacks.forEach(fallback -> ask(fallback, asked));
         ask(home, asked); // a form may name a part of the very record that it was shown for
         filled.add(asked);
+      } catch (CrawlValues.MissingValueException none) {
+        cannotBeFilled(none, home, asked);
+      }
+    }
+    return filled;
+  }
+
+  /** Returns the routes with the forms that their pages show, and changes nothing. */
+  List<CrawlEndpoint> discover(Tenant home, List<Tenant> fallbacks) {
+    readPages(home);
+    fallbacks.forEach(this::readMissingForms);
+    List<CrawlEndpoint> filled = new ArrayList<>();
+    for (CrawlEndpoint route : everything()) {
+      try {
+        filled.add(posted(route));
       } catch (CrawlValues.MissingValueException none) {
         cannotBeFilled(none, home, route);
       }

@@ -356,7 +356,8 @@ class AttacksIT extends AbstractHttpTestCase {
         Stream.concat(PAGES.by("GET"), API.by("GET")).filter(r -> !r.query().isEmpty()).toList();
     assertTrue(routes.size() >= 8, routes::toString);
     for (DiscoveredRoutes.Route route : routes) {
-      for (String parameter : route.query()) {
+      for (String parameter :
+          route.query().stream().sorted().limit(TestScope.WHOLE ? Long.MAX_VALUE : 1).toList()) {
         for (String sql : TestScope.WHOLE ? SQL : SQL.subList(0, 1)) {
           assertSilent(team, route.with(parts), parameter, sql);
         }

@@ -647,6 +647,7 @@ class AuditTest {
 
   /** The suite sends 10 of the forms; {@code -Dcandour.audit.forms=300} sends them all. */
   @Test
+  @Tag("long")
   void a_self_assessment_goes_to_300_organisations() throws UnreadableTableException {
     String names =
         IntStream.range(0, 300)

@@ -41,6 +41,7 @@ class WorkspaceTest {
 
   /** Runs without the network namespace, as on a server whose kernel does not allow one. */
   @Test
+  @Tag("long")
   void links_in_a_document_load_nothing_from_the_network_or_the_disk() throws Exception {
     List<String> requests = new CopyOnWriteArrayList<>();
     HttpServer server =

@@ -56,7 +56,7 @@ class RuleCoverageTest {
 
   /** Cases that began under an earlier version still use it. */
   @ParameterizedTest
-  @MethodSource("shipped")
+  @MethodSource("org.candour.config.Sample#partnerships")
   void every_example_of_an_earlier_version_passes(PartnershipId partnership) {
     for (int version = 1; version < BundledFrameworks.newestVersion(partnership); version++) {
       Framework framework = BundledFrameworks.framework(partnership, version);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.prose.PolicyClause;
+import org.candour.web.Sample;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,9 +18,7 @@ class SectionEditRequestTest {
   @ParameterizedTest
   @MethodSource("org.candour.web.policy.parts.PolicySectionPageFactoryTest#drafts")
   void theUrlOfAFormLeadsBackToIt(OpenDraft draft) {
-    draft
-        .policy()
-        .clauses()
+    Sample.everyTenth(draft.policy().clauses().toList())
         .forEach(
             clause ->
                 clause
