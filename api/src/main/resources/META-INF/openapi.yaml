@@ -11118,6 +11118,7 @@ components:
         file: { type: string, description: The file's id. }
         place: { type: integer, format: int64, description: "The sequence number of the entry that attached the file. To erase the file, erase that entry's `file` answer." }
         state: { type: string, enum: [opens, being-checked, harmful, erased] }
+        unreadable: { type: boolean, description: "True if the service could not read the file's text, and otherwise absent. The file can still be downloaded." }
         name: { type: string, description: "The file name. Absent after erasure." }
         type: { type: string, description: "The file type, detected from the content.", example: application/pdf }
         length: { type: integer, format: int64, description: The size in bytes. }

@@ -74,7 +74,7 @@ record ImportRequest(ByteString file, ImportChoices choices, boolean save) {
   Outcome<ImportResult> run(TableImport importer) {
     TableFile tables;
     try {
-      tables = ImportSource.read(file.array());
+      tables = ImportSource.read(importer.user().partnership(), file.array());
     } catch (UnreadableTableException unreadable) {
       return refused(Reason.input("file", unreadable.problem()).withRemedy(unreadable.remedy()));
     }

@@ -3,7 +3,9 @@ package org.candour.deploy.architecture;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import java.util.regex.Pattern;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.store.Store;
@@ -43,6 +45,12 @@ class ModulesTest {
     "org.candour.deploy.files..",
     "org.candour.deploy.health.."
   };
+
+  private static final Pattern PARSERS =
+      Pattern.compile(
+          "^(org\\.apache\\.(poi|pdfbox|james)|javax\\.imageio)\\."
+              + "|\\.(TextExtractor|TextInspector|TableReader|PdfLockDetector|PdfText|FlattenedPdf|ZipContainer)\\."
+              + "|\\.(OfficeInspector\\.inspect|text\\.DocumentFormat\\.of|Logo\\.fromUpload)\\(");
 
   private static final JavaClasses ALL = ProductClasses.ALL;
 
@@ -129,6 +137,20 @@ class ModulesTest {
         .orShould()
         .dependOnClassesThat()
         .resideInAnyPackage(CORE)
+        .check(ALL);
+  }
+
+  @Test
+  void uploaded_files_are_parsed_only_through_a_worker() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("org.candour.document..")
+        .should()
+        .accessTargetWhere(
+            DescribedPredicate.describe(
+                "parses a file",
+                access -> PARSERS.matcher(access.getTarget().getFullName()).find()))
+        .because("UploadReader limits the memory and time that a file can take")
         .check(ALL);
   }
 }

@@ -1,6 +1,5 @@
 package org.candour.application.files;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -14,8 +13,8 @@ import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileTextRepository;
 import org.candour.application.store.files.FileTextRepository.Attached;
-import org.candour.document.text.TextExtractor;
-import org.candour.document.text.UnreadableFileException;
+import org.candour.document.upload.UploadReader;
+import org.candour.document.worker.UnreadableFileException;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.tenancy.PartnershipId;
@@ -28,11 +27,15 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
   /** A larger file is left to the background job, so that its upload is not held up. */
   static final long MAX_BYTES_ON_UPLOAD = 2L << 20;
 
-  private static final TextExtractor.Limits LIMITS =
-      new TextExtractor.Limits(1_000_000, Duration.ofSeconds(20));
+  /**
+   * The job starts no further file of one partnership after this time, so that the others get a
+   * turn.
+   */
+  private static final Duration TURN = Duration.ofSeconds(10);
 
   /** Indexes files that were too large on upload, awaited a virus scan or predate the index. */
   void indexUnread(int most) {
+    long end = System.nanoTime() + TURN.toNanos();
     for (Attached unread :
         store.inTransactionWithRetry(
             tx -> tx.repository(FileTextRepository.class).unread(partnership, most))) {
@@ -45,10 +48,16 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
               entry ->
                   JournalFormat.read(entry.content().array(), entry.format()).what().attachedFile())
           .ifPresent(this::index);
+      if (System.nanoTime() - end >= 0) {
+        return;
+      }
     }
   }
 
-  /** Indexes one file. If its store is unavailable, the background job tries again. */
+  /**
+   * Indexes one file. If its store is unavailable or its worker stops, the background job tries
+   * again.
+   */
   void index(AttachedFile file) {
     try {
       Optional<ByteString> key =
@@ -70,20 +79,30 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
             return true;
           });
     } catch (IOException | GeneralSecurityException e) {
-      LOG.log(Level.WARNING, "Cannot read a file to index its text", e);
+      LOG.log(
+          Level.WARNING, e, () -> "Cannot index file " + file.id() + " of " + partnership.value());
     }
   }
 
   private String text(AttachedFile file) throws IOException {
-    if (file.length() > TextExtractor.MAX_FILE_BYTES || file.type().startsWith("image/")) {
+    if (file.type().startsWith("image/")) {
       return "";
     }
-    ByteArrayOutputStream content = new ByteArrayOutputStream((int) file.length());
-    new StoredFileService(store, storage).writeTo(partnership, file.id(), content);
     try {
-      return TextExtractor.extract(content.toByteArray(), file.type(), LIMITS).plainText();
+      return new UploadReader(partnership.value())
+          .visibleText(
+              new StoredFileService(store, storage).content(partnership, file.id(), file.length()),
+              file.type());
     } catch (UnreadableFileException e) {
-      return ""; // search results say that such files are found by name only
+      if (e.reason() == UnreadableFileException.Reason.STOPPED) {
+        throw new IOException("Its worker gave no answer", e);
+      }
+      LOG.info(
+          () ->
+              "File " + file.id() + " of " + partnership.value() + " is unreadable: " + e.reason());
+      store.inTransactionWithRetry(
+          tx -> tx.repository(FileRepository.class).markUnreadable(partnership, file.id()));
+      return "";
     }
   }
 }

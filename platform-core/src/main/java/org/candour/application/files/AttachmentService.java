@@ -94,11 +94,22 @@ public class AttachmentService {
           && done.result().state() == FileView.State.OPENS
           && taken.length() <= AttachmentIndexer.MAX_BYTES_ON_UPLOAD) {
         new AttachmentIndexer(user.partnership(), store, storage).index(done.result().file());
+        return OutcomeMapper.map(outcome, file -> Optional.of(withReadResult(user, file)));
       }
       return outcome;
     } finally {
       removeUnlessAttached(user, taken.id());
     }
+  }
+
+  private FileView withReadResult(TenantUser user, FileView file) {
+    return store
+            .inTransactionWithRetry(
+                tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()))
+            .filter(FileRow::unreadable)
+            .isPresent()
+        ? file.asUnreadable()
+        : file;
   }
 
   /**

@@ -1,19 +1,13 @@
 package org.candour.application.files;
 
-import java.io.IOException;
-import org.apache.pdfbox.io.RandomAccessRead;
 import org.candour.document.office.OfficeFile;
-import org.candour.document.office.OfficeInspector;
 
 /** Identifies an office file once it is whole, because its parts can come in any order. */
 final class FileIdentifier {
   private FileIdentifier() {}
 
   /** Returns the file's kind, or rejects a file that readers could not open safely. */
-  static FileKind identify(RandomAccessRead content, String name)
-      throws IOException, RejectedFileException {
-    OfficeFile file =
-        OfficeInspector.inspect(content).orElseThrow(() -> RejectedFileException.truncated(name));
+  static FileKind kindOf(OfficeFile file, String name) throws RejectedFileException {
     switch (file.protection()) {
       case PASSWORD -> throw RejectedFileException.locked(name);
       case RIGHTS_MANAGEMENT -> throw RejectedFileException.restricted(name);

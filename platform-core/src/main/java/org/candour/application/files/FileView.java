@@ -25,6 +25,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param name the file name; empty once erased
  * @param hash the SHA-256 in hex; empty once erased
  * @param by the name of the user who attached it
+ * @param unreadable whether the service could not read its text; it can still be downloaded
  * @param earlier the previous versions, newest first
  */
 public record FileView(
@@ -37,6 +38,7 @@ public record FileView(
     String by,
     Instant attached,
     State state,
+    boolean unreadable,
     List<FileView> earlier) {
 
   /** Whether the file can be opened. */
@@ -54,7 +56,12 @@ public record FileView(
   }
 
   FileView named(String other) {
-    return new FileView(place, file, of, agency, other, hash, by, attached, state, earlier);
+    return new FileView(
+        place, file, of, agency, other, hash, by, attached, state, unreadable, earlier);
+  }
+
+  FileView asUnreadable() {
+    return new FileView(place, file, of, agency, name, hash, by, attached, state, true, earlier);
   }
 
   /** Returns the formatted size. */
@@ -117,6 +124,7 @@ public record FileView(
       Map<String, FileRow> rows,
       Function<String, String> names,
       List<FileView> earlier) {
+    Optional<FileRow> row = Optional.ofNullable(rows.get(file(known).id()));
     Optional<FileAttached> inCase =
         known.what() instanceof FileAttached fileAttached
             ? Optional.of(fileAttached)
@@ -130,7 +138,8 @@ public record FileView(
         text(known, AttachedFile.HASH),
         names.apply(known.entry().metadata().by().person().value()),
         known.entry().metadata().recorded(),
-        state(Optional.ofNullable(rows.get(file(known).id()))),
+        state(row),
+        row.filter(FileRow::unreadable).isPresent(),
         earlier);
   }
 

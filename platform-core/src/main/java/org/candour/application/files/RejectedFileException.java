@@ -2,6 +2,7 @@ package org.candour.application.files;
 
 import java.util.Locale;
 import org.candour.document.office.OfficeFormat;
+import org.candour.document.upload.UploadReader;
 import org.candour.domain.rule.Reason;
 
 /** Thrown when an uploaded file is rejected. Carries the reason for the user. */
@@ -90,5 +91,10 @@ final class RejectedFileException extends Exception {
     return new RejectedFileException(
         "“" + name + "” was not attached because it contains a virus (" + found + ").",
         "Do not open the file. Tell your IT team.");
+  }
+
+  static RejectedFileException busy(String name) {
+    return new RejectedFileException(
+        "“" + name + "” was not attached. " + UploadReader.BUSY, UploadReader.TRY_AGAIN);
   }
 }

@@ -11,6 +11,7 @@ import org.candour.application.store.files.ChunkStore;
 import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileRow.Scan;
+import org.candour.document.worker.FileContent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -22,10 +23,12 @@ import org.candour.proof.ByteString;
  */
 public record StoredFileService(Store store, FileStorageConfig storage) {
 
-  /** Writes a file's content. */
-  @FunctionalInterface
-  public interface Content {
-    void writeTo(OutputStream out) throws IOException;
+  /** Returns a file for a worker to read. Every attempt is recorded. */
+  public FileContent content(PartnershipId partnership, String id, long length) {
+    return new FileContent(
+        length,
+        out -> writeTo(partnership, id, out),
+        new StoredReadAttempts(store, partnership, id));
   }
 
   /**
@@ -49,7 +52,8 @@ public record StoredFileService(Store store, FileStorageConfig storage) {
   }
 
   /** Stores a file and returns its id. Nothing is stored if writing fails. */
-  public String save(PartnershipId partnership, Instant now, Content content) throws IOException {
+  public String save(PartnershipId partnership, Instant now, FileContent.Source content)
+      throws IOException {
     String id = Ids.next(now);
     boolean outside = storage.outside().isPresent();
     store.inTransactionWithRetry(

@@ -12,9 +12,13 @@ import org.candour.application.store.Ids;
 import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
 import org.candour.application.store.files.FileRepository;
+import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileRow.Scan;
 import org.candour.document.office.OfficeInspector;
-import org.candour.document.pdf.PdfLockDetector;
+import org.candour.document.upload.UploadReader;
+import org.candour.document.worker.FileContent;
+import org.candour.document.worker.ReadAttempts;
+import org.candour.document.worker.WorkerUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 
@@ -63,6 +67,8 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
       ReceivedFile taken = storeChunks(id, name, kind, piece, length, content, chunkCount);
       kept = true;
       return taken;
+    } catch (WorkerUnavailableException e) {
+      throw RejectedFileException.busy(name);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("File encryption failed", e);
     } finally {
@@ -120,14 +126,16 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
         other = done;
         length = next;
       }
-      if (mayBeLocked && PdfLockDetector.isLocked(bytes(id, total, cipher, chunks))) {
+      Scan scan = looks.end(name);
+      UploadReader reader = new UploadReader(p.value());
+      FileContent whole = stored(id, total, cipher, chunks);
+      if (mayBeLocked && reader.isLocked(whole)) {
         throw RejectedFileException.locked(name);
       }
-      Scan scan = looks.end(name);
       FileKind kind =
           detected.isPresent()
               ? detected.get()
-              : FileIdentifier.identify(bytes(id, total, cipher, chunks), name);
+              : FileIdentifier.kindOf(reader.identify(whole), name);
       ByteString key = cipher.wrappedKey(storage.keys().of(p));
       store.inTransactionWithRetry(
           tx -> tx.repository(FileRepository.class).complete(p, id, key, chunkCount.get(), scan));
@@ -136,17 +144,19 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
     }
   }
 
-  private ChunkedFileReader bytes(String id, long length, FileCipher cipher, ChunkStore chunks) {
-    long last = (length - 1) / CHUNK_SIZE;
-    return new ChunkedFileReader(
-        length,
-        number -> {
-          try {
-            return cipher.decrypt(number, number == last, chunks.get(p, id, number).array());
-          } catch (GeneralSecurityException e) {
-            throw new IOException("Chunk " + number + " of a file failed its integrity check", e);
-          }
-        });
+  private FileContent stored(String id, long length, FileCipher cipher, ChunkStore chunks) {
+    int count = Math.toIntExact((length - 1) / CHUNK_SIZE + 1);
+    FileRow row =
+        new FileRow(
+            id,
+            Optional.empty(),
+            Optional.empty(),
+            count,
+            storage.outside().isPresent(),
+            Scan.WAITS,
+            false);
+    return new FileContent(
+        length, new EncryptedFile(p, row, cipher, chunks)::writeTo, ReadAttempts.UNRECORDED);
   }
 
   /** Returns the last bytes of a file, which may span the last two chunks. */

@@ -2,8 +2,9 @@ package org.candour.application.imports;
 
 import java.util.Locale;
 import org.candour.document.table.TableFile;
-import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
+import org.candour.document.upload.UploadReader;
+import org.candour.domain.tenancy.PartnershipId;
 
 /** Reads a file for import. The file is never stored. */
 public final class ImportSource {
@@ -14,11 +15,12 @@ public final class ImportSource {
 
   private ImportSource() {}
 
-  public static TableFile read(byte[] content) throws UnreadableTableException {
+  public static TableFile read(PartnershipId partnership, byte[] content)
+      throws UnreadableTableException {
     if (content.length > MAX_BYTES) {
       throw tooLarge();
     }
-    TableFile file = TableReader.read(content);
+    TableFile file = new UploadReader(partnership.value()).tables(content);
     if (file.unreadSheets() > 0) {
       throw new UnreadableTableException(
           String.format(

@@ -1,6 +1,7 @@
 package org.candour.application.imports;
 
 import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
 import org.candour.document.table.TableFile;
 
 /**
@@ -8,6 +9,8 @@ import org.candour.document.table.TableFile;
  * out the rows they already have.
  */
 public interface TableImport {
+  TenantUser user();
+
   ImportPreview<?> preview(TableFile file, ImportChoices choices);
 
   /** Saves the rows that the preview takes, and remembers the choices. */

@@ -7,6 +7,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ImportOrganisations;
 import org.candour.application.command.ImportOrganisations.Item;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.imports.ImportChoices;
 import org.candour.application.imports.ImportPreview;
@@ -24,6 +25,10 @@ import org.candour.document.table.TableFile;
 record DirectoryImport(
     CommandRunner runner, QueryRunner queries, DirectoryView directory, boolean handOver)
     implements TableImport {
+  @Override
+  public TenantUser user() {
+    return directory.caller().who();
+  }
 
   @Override
   public ImportPreview<Item> preview(TableFile file, ImportChoices choices) {

@@ -31,6 +31,7 @@ import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Printed;
 import org.candour.document.pdf.PdfPrinter;
 import org.candour.document.pdf.Remark;
+import org.candour.document.worker.WorkerUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**
@@ -144,7 +145,7 @@ public class PackPdfGenerator {
     } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
       // the message may quote the pack, so it is not logged
       LOG.log(Level.WARNING, "Pack generation failed: {0}", e.getClass().getName());
-      if (e instanceof IOException) {
+      if (e instanceof IOException && !(e instanceof WorkerUnavailableException)) {
         ended =
             asked.failed(
                 e instanceof PdfPrinter.PageOverflowException
@@ -297,8 +298,7 @@ public class PackPdfGenerator {
                 file ->
                     new Body.Attached(
                         file.file().type(),
-                        file.file().length(),
-                        out -> files.writeTo(partnership, file.id(), out),
+                        files.content(partnership, file.id(), file.file().length()),
                         convert))
             .orElseGet(() -> new Body.Written(part.passages()));
     return new Booklet.Part(part.group(), part.title(), part.from(), body, pages);

@@ -1,7 +1,6 @@
 package org.candour.application.publication;
 
 import jakarta.inject.Inject;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -29,6 +28,7 @@ import org.candour.application.store.Store;
 import org.candour.application.store.publication.ReleaseRepository;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.document.inspect.InspectedText;
+import org.candour.document.upload.UploadReader;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewStepKey;
@@ -135,16 +135,8 @@ public class PublicationService {
   }
 
   private InspectedText read(PartnershipId partnership, String id, String type, long length) {
-    if (length > InspectedText.MAX_BYTES) {
-      return InspectedText.unreadable();
-    }
-    try {
-      ByteArrayOutputStream content = new ByteArrayOutputStream();
-      files.writeTo(partnership, id, content);
-      return InspectedText.of(type, content.toByteArray());
-    } catch (IOException unreadable) {
-      return InspectedText.unreadable();
-    }
+    return new UploadReader(partnership.value())
+        .storedText(files.content(partnership, id, length), type);
   }
 
   /** Executes a command. Its result has no search, so a withdrawal never waits for one. */

@@ -1,5 +1,6 @@
 package org.candour.application.reports;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.candour.application.store.reports.LetterheadRepository;
 import org.candour.application.store.reports.LetterheadRow;
 import org.candour.document.pdf.Letterhead;
 import org.candour.document.pdf.Logo;
+import org.candour.document.upload.UploadReader;
 import org.candour.domain.rule.Reason;
 import org.candour.proof.ByteString;
 
@@ -54,12 +56,19 @@ public record LetterheadService(QueryRunner queries) {
 
   /** Replaces the letterhead. Only the business unit may. */
   public Outcome<LetterheadRow> save(TenantUser user, Update update) {
+    // The logo is read between transactions, and only for someone who may change it.
+    boolean allowed =
+        queries.read(user, request -> request.caller().inBusinessUnit()).orElse(false);
+    List<Reason> logoErrors = new ArrayList<>();
+    Optional<ByteString> logo =
+        update.logo().filter(file -> allowed).flatMap(file -> logo(user, file, logoErrors));
     return queries
-        .read(user, request -> save(request, update))
+        .read(user, request -> save(request, update, logo, logoErrors))
         .orElseGet(() -> new Outcome.NotFound<>("partnership"));
   }
 
-  private static Outcome<LetterheadRow> save(RequestContext request, Update update) {
+  private static Outcome<LetterheadRow> save(
+      RequestContext request, Update update, Optional<ByteString> logo, List<Reason> logoErrors) {
     if (!request.caller().inBusinessUnit()) {
       return new Outcome.Refused<>(
           List.of(Reason.authority("Only the business unit can change the letterhead.")));
@@ -67,7 +76,7 @@ public record LetterheadService(QueryRunner queries) {
     if (request.caller().closed()) {
       return new Outcome.Refused<>(List.of(Caller.CLOSED));
     }
-    List<Reason> errors = new ArrayList<>();
+    List<Reason> errors = new ArrayList<>(logoErrors);
     ByteString kept = (update.removeLogo() ? LetterheadRow.notSet() : stored(request)).logo();
     LetterheadRow row =
         new LetterheadRow(
@@ -79,7 +88,7 @@ public record LetterheadService(QueryRunner queries) {
                 .collect(Collectors.joining("\n")),
             update.telephone().strip(),
             update.email().strip(),
-            update.logo().flatMap(file -> logo(file, errors)).orElse(kept));
+            logo.orElse(kept));
     errors.addAll(0, validate(row));
     if (!errors.isEmpty()) {
       return new Outcome.Refused<>(errors);
@@ -88,12 +97,18 @@ public record LetterheadService(QueryRunner queries) {
     return new Outcome.Done<>(row);
   }
 
-  private static Optional<ByteString> logo(ByteString file, List<Reason> errors) {
+  private static Optional<ByteString> logo(TenantUser user, ByteString file, List<Reason> errors) {
     if (file.length() > MAX_LOGO_BYTES) {
       errors.add(LOGO_TOO_LARGE);
       return Optional.empty();
     }
-    Optional<Logo> logo = Logo.fromUpload(file.array());
+    Optional<Logo> logo;
+    try {
+      logo = new UploadReader(user.partnership().value()).logo(file.array());
+    } catch (IOException e) {
+      errors.add(Reason.input("logo", UploadReader.BUSY).withRemedy(UploadReader.TRY_AGAIN));
+      return Optional.empty();
+    }
     if (logo.isEmpty()) {
       errors.add(
           Reason.input(

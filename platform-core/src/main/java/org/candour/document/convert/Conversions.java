@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.document.text.Deadline;
 import org.candour.document.text.DocumentFormat;
 import org.candour.document.text.DocumentText;
 import org.candour.document.text.DocumentText.Feature;
 import org.candour.document.text.PdfText;
-import org.candour.document.text.UnreadableFileException;
+import org.candour.document.worker.FileContent;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.WorkerPool;
 import org.jspecify.annotations.Nullable;
 
 /** The conversions for one booklet. They share a LibreOffice profile, which is slow to create. */
@@ -25,10 +26,12 @@ public final class Conversions implements AutoCloseable {
   private static final int MAX_TIMEOUTS = 2;
 
   private final Optional<OfficeConverter> converter;
+  private final WorkerPool workers;
   private @Nullable Workspace workspace;
   private int timeouts;
 
-  public Conversions(Optional<OfficeConverter> converter) {
+  public Conversions(Optional<OfficeConverter> converter, WorkerPool workers) {
+    this.workers = workers;
     this.converter = converter;
   }
 
@@ -38,17 +41,17 @@ public final class Conversions implements AutoCloseable {
    * @param text what the file shows
    * @return empty if there is no converter for it, or the conversion failed or lost text
    */
-  public Optional<byte[]> toPdf(byte[] file, DocumentFormat format, DocumentText text) {
+  public Optional<byte[]> toPdf(FileContent file, DocumentFormat format, DocumentText text) {
     if (converter.isEmpty() || timeouts >= MAX_TIMEOUTS || filter(format).isEmpty()) {
       return Optional.empty();
     }
     try {
-      return convert(converter.get(), file, format, text);
+      return convert(converter.get(), file.bytes(), format, text);
     } catch (TimeoutException e) {
       timeouts++;
       LOG.warning(
           "LibreOffice exceeded its time limit; the file is printed in a simplified layout");
-    } catch (IOException | UnreadableFileException | Deadline.LimitReachedException e) {
+    } catch (IOException | UnreadableFileException e) {
       LOG.log( // the message may quote the file
           Level.WARNING,
           "LibreOffice failed ({0}); the file is printed in a simplified layout",
@@ -70,13 +73,21 @@ public final class Conversions implements AutoCloseable {
           return Optional.empty(); // LibreOffice would turn the text of a black cell white
         }
         byte[] pdf = run(workspace, file, format, "pdf", end);
-        return hasEveryRow(pdf, text, office.timeLimit()) ? Optional.of(pdf) : Optional.empty();
+        boolean complete =
+            workers.run(
+                this,
+                FileContent.of(pdf),
+                office.timeLimit(),
+                content -> hasEveryRow(content, text));
+        return complete ? Optional.of(pdf) : Optional.empty();
       }
       case DOC, RTF, ODT, DOCX -> {
         if (text.has(Feature.TRACKED_CHANGES) || text.has(Feature.BLACKED_OUT)) {
           byte[] docx =
               format == DocumentFormat.DOCX ? file : run(workspace, file, format, "docx", end);
-          return Optional.of(run(workspace, FinalDocx.of(docx), DocumentFormat.DOCX, "pdf", end));
+          byte[] accepted =
+              workers.run(this, FileContent.of(docx), office.timeLimit(), FinalDocx::of);
+          return Optional.of(run(workspace, accepted, DocumentFormat.DOCX, "pdf", end));
         }
       }
       default -> {}
@@ -116,9 +127,9 @@ public final class Conversions implements AutoCloseable {
    * Returns whether each row of a workbook can be read on one page. Printing a workbook leaves out
    * what is beyond its print area, cuts off long text and splits wide rows between pages.
    */
-  private static boolean hasEveryRow(byte[] pdf, DocumentText workbook, Duration timeLimit)
+  private static boolean hasEveryRow(byte[] pdf, DocumentText workbook)
       throws IOException, UnreadableFileException {
-    List<String> pages = PdfText.ofPages(pdf, new Deadline(timeLimit));
+    List<String> pages = PdfText.ofPages(pdf);
     int page = 0;
     for (DocumentText.Block block : workbook.blocks()) {
       if (block instanceof DocumentText.Table table) {

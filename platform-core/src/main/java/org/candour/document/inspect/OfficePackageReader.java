@@ -2,25 +2,25 @@ package org.candour.document.inspect;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import javax.xml.stream.XMLStreamException;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.poi.openxml4j.exceptions.OpenXML4JException;
 import org.apache.poi.openxml4j.opc.OPCPackage;
 import org.apache.poi.xssf.extractor.XSSFEventBasedExcelExtractor;
 import org.apache.xmlbeans.XmlException;
+import org.candour.document.office.ZipContainer;
 
 /**
  * Reads a Word, Excel, PowerPoint or OpenDocument file. It walks every part of the package, because
  * a document model exposes only the parts that it understands.
  */
-record OfficePackageReader(InspectedText text) {
-  private static final int MAX_PART_BYTES = 32 * 1024 * 1024;
-  private static final long MAX_TOTAL_BYTES = 200L * 1024 * 1024;
+record OfficePackageReader(TextInspector text) {
 
   /** Formatting and fonts, whose names (Georgia, Calibri) are not the author's words. */
   private static final Pattern FORMATTING =
@@ -32,19 +32,12 @@ record OfficePackageReader(InspectedText text) {
       Pattern.compile(".*\\.(png|jpe?g|gif|tiff?|bmp|emf|wmf|emz|wdp|webp|heic|svg)");
 
   void read(byte[] content, boolean workbook) throws IOException {
-    long total = 0;
-    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(content))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        byte[] part = zip.readNBytes(MAX_PART_BYTES + 1);
-        total += part.length;
-        if (part.length > MAX_PART_BYTES || total > MAX_TOTAL_BYTES) {
-          throw new IOException("The file is too large once unpacked");
+    try (ZipContainer zip = ZipContainer.of(content)) {
+      for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+        try (InputStream part = zip.getInputStream(entry)) {
+          readPart(entry.getName(), part.readAllBytes());
         }
-        readPart(entry.getName(), part);
       }
-    }
-    if (total == 0) {
-      throw new IOException("The file is not a package");
     }
     if (workbook) {
       readFormattedCells(content);

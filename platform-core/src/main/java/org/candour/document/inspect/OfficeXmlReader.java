@@ -100,7 +100,7 @@ final class OfficeXmlReader {
           Map.entry("displayText", TextLocation.FORM_FIELD),
           Map.entry("fullDate", TextLocation.FORM_FIELD));
 
-  private final InspectedText text;
+  private final TextInspector text;
   private final TextLocation part;
   private final TextBlock.Builder current = new TextBlock.Builder();
   private final TextBlock.Builder beforeChanges = new TextBlock.Builder();
@@ -112,7 +112,7 @@ final class OfficeXmlReader {
   private record Element(
       String name, TextLocation location, boolean deleted, boolean inserted, boolean inParagraph) {}
 
-  OfficeXmlReader(InspectedText text, TextLocation part) {
+  OfficeXmlReader(TextInspector text, TextLocation part) {
     this.text = text;
     this.part = part;
   }

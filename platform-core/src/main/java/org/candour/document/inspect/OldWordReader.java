@@ -6,7 +6,7 @@ import org.apache.poi.hpsf.extractor.HPSFPropertiesExtractor;
 import org.apache.poi.hwpf.HWPFDocument;
 
 /** Reads a Word 97 to 2003 file. Any other file in the same container fails to open. */
-record OldWordReader(InspectedText text) {
+record OldWordReader(TextInspector text) {
   void read(byte[] content) throws IOException {
     try (HWPFDocument document = new HWPFDocument(new ByteArrayInputStream(content));
         HPSFPropertiesExtractor properties = new HPSFPropertiesExtractor(document)) {

@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PdfTextReader {
   private static final int MAX_EARLIER_VERSIONS = 5;
-  private static final int MAX_METADATA_BYTES = 4 * 1024 * 1024;
   private static final String END_OF_VERSION = "%%EOF";
   private static final Pattern HYPHENATION = Pattern.compile("(?<=\\p{L})-\\R(?=\\p{Ll})");
 
@@ -47,13 +46,13 @@ final class PdfTextReader {
   private static final Set<String> NOT_WORDS =
       Set.of("FontFamily", "CharSet", "CIDSystemInfo", "Panose", "DA", "DS", "ID", "Encrypt");
 
-  private final InspectedText text;
+  private final TextInspector text;
   private final Set<String> seen = new HashSet<>();
 
   /** An object that is still to be read. */
   private record Pending(@Nullable COSBase object, TextLocation location) {}
 
-  PdfTextReader(InspectedText text) {
+  PdfTextReader(TextInspector text) {
     this.text = text;
   }
 
@@ -173,7 +172,7 @@ final class PdfTextReader {
     if (object instanceof COSStream stream
         && COSName.METADATA.equals(stream.getCOSName(COSName.TYPE))) {
       try (InputStream xmp = stream.createInputStream()) {
-        new OfficeXmlReader(text, TextLocation.PROPERTIES).read(xmp.readNBytes(MAX_METADATA_BYTES));
+        new OfficeXmlReader(text, TextLocation.PROPERTIES).read(xmp.readAllBytes());
       } catch (XMLStreamException damaged) {
         text.addUnchecked(UncheckedKind.UNREADABLE_PART);
       }

@@ -1,5 +1,6 @@
 package org.candour.document.inspect;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -8,22 +9,26 @@ import java.util.Optional;
  * Continuous text. Only its spans are reported on; any other characters are context, so that a word
  * that was only partly deleted can still be read.
  *
- * @param page the page number, if the format has fixed pages
+ * @param pageNumber 0 if the format has no fixed pages
  */
-public record TextBlock(String text, List<Span> spans, Optional<Integer> page) {
+public record TextBlock(String text, List<Span> spans, int pageNumber) implements Serializable {
   public TextBlock {
     spans = List.copyOf(spans);
   }
 
   /** A range of the text; the end is exclusive. */
-  public record Span(int start, int end, TextLocation location) {}
+  public record Span(int start, int end, TextLocation location) implements Serializable {}
 
   public static TextBlock of(TextLocation location, String text) {
     return of(location, text, Optional.empty());
   }
 
   static TextBlock of(TextLocation location, String text, Optional<Integer> page) {
-    return new TextBlock(text, List.of(new Span(0, text.length(), location)), page);
+    return new TextBlock(text, List.of(new Span(0, text.length(), location)), page.orElse(0));
+  }
+
+  public Optional<Integer> page() {
+    return pageNumber == 0 ? Optional.empty() : Optional.of(pageNumber);
   }
 
   /** Returns the location of the first span that overlaps a range. */
@@ -56,7 +61,7 @@ public record TextBlock(String text, List<Span> spans, Optional<Integer> page) {
     }
 
     TextBlock build() {
-      return new TextBlock(text.toString(), spans, Optional.empty());
+      return new TextBlock(text.toString(), spans, 0);
     }
   }
 }

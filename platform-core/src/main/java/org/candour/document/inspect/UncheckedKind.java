@@ -14,6 +14,9 @@ public enum UncheckedKind {
       "file in an old Word format, which can hold text that is not searched",
       "files in an old Word format, which can hold text that is not searched"),
   UNREADABLE_PART("damaged part of the file", "damaged parts of the file"),
+  UNAVAILABLE_FILE(
+      "whole file, which could not be opened just now. Try again in a minute",
+      "whole files, which could not be opened just now. Try again in a minute"),
   UNREADABLE_FILE(
       "whole file, which is damaged, too large or in a format that cannot be searched",
       "whole files, which are damaged, too large or in a format that cannot be searched");

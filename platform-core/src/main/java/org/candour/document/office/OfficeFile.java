@@ -1,11 +1,14 @@
 package org.candour.document.office;
 
+import java.io.Serializable;
+
 /**
  * What the content of an office file says about it.
  *
  * @param macros whether it contains macros, or is of a macro-enabled type
  */
-public record OfficeFile(OfficeFormat format, boolean macros, Protection protection) {
+public record OfficeFile(OfficeFormat format, boolean macros, Protection protection)
+    implements Serializable {
   /** What a user needs in order to open the file. */
   public enum Protection {
     NONE,
@@ -14,7 +17,7 @@ public record OfficeFile(OfficeFormat format, boolean macros, Protection protect
     RIGHTS_MANAGEMENT
   }
 
-  static OfficeFile plain(OfficeFormat format) {
+  public static OfficeFile plain(OfficeFormat format) {
     return new OfficeFile(format, false, Protection.NONE);
   }
 

@@ -1,8 +1,8 @@
 package org.candour.document.office;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -10,8 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.pdfbox.io.RandomAccessRead;
-import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.poi.EncryptedDocumentException;
 import org.apache.poi.hslf.record.RecordTypes;
 import org.apache.poi.hssf.record.RecordFactoryInputStream;
@@ -43,42 +41,24 @@ public final class OfficeInspector {
 
   private OfficeInspector() {}
 
-  /** Identifies the file, or returns empty if it is not a ZIP or OLE container. */
-  public static Optional<OfficeFile> inspect(byte[] content) {
-    return inspect(new ReadOnlyChannel(new RandomAccessReadBuffer(content)));
-  }
-
-  /**
-   * Identifies a file without holding it in memory.
-   *
-   * @throws IOException if the source fails; a malformed file is reported as damaged
-   */
-  public static Optional<OfficeFile> inspect(RandomAccessRead content) throws IOException {
-    try (ReadOnlyChannel channel = new ReadOnlyChannel(content)) {
-      Optional<OfficeFile> file = inspect(channel);
-      channel.requireSourceIntact();
-      return file;
-    }
-  }
-
   /** Returns whether a file that starts with these bytes is a ZIP or OLE container. */
   public static boolean isContainer(byte[] start) {
     byte[] magic = Arrays.copyOf(start, ZIP.length);
     return Arrays.equals(magic, ZIP) || Arrays.equals(magic, OLE);
   }
 
-  private static Optional<OfficeFile> inspect(ReadOnlyChannel content) {
+  /** Identifies the file, or returns empty if it is not a ZIP or OLE container. */
+  public static Optional<OfficeFile> inspect(byte[] content) {
+    if (!isContainer(content)) {
+      return Optional.empty();
+    }
     try {
-      byte[] magic = new byte[ZIP.length];
-      if (content.read(ByteBuffer.wrap(magic), 0) < 0 || !isContainer(magic)) {
-        return Optional.empty();
-      }
-      if (Arrays.equals(magic, ZIP)) {
-        try (ZipContainer zip = new ZipContainer(content)) {
+      if (content[0] == ZIP[0]) {
+        try (ZipContainer zip = ZipContainer.of(content)) {
           return Optional.of(inspectZip(zip));
         }
       }
-      try (POIFSFileSystem ole = new POIFSFileSystem(content, true)) {
+      try (POIFSFileSystem ole = new POIFSFileSystem(new ByteArrayInputStream(content))) {
         return Optional.of(inspectOle(ole.getRoot()));
       }
     } catch (IOException | RuntimeException damaged) {

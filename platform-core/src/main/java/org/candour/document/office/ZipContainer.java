@@ -13,37 +13,23 @@ import javax.xml.parsers.ParserConfigurationException;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
-import org.apache.commons.io.input.ProxyInputStream;
 import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
 import org.apache.poi.openxml4j.opc.OPCPackage;
 import org.apache.poi.openxml4j.util.ZipEntrySource;
 import org.apache.poi.util.ReplacingInputStream;
 import org.apache.poi.util.XMLHelper;
 import org.jspecify.annotations.Nullable;
-import org.xml.sax.Attributes;
 import org.xml.sax.ContentHandler;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import org.xml.sax.XMLReader;
 import org.xml.sax.helpers.DefaultHandler;
-import org.xml.sax.helpers.XMLFilterImpl;
 
 /**
  * The parts of a ZIP-based office file. A part is inflated only as it is read, and is never written
- * to disk. The limits count the bytes really inflated, because a zip bomb declares false sizes.
+ * to disk.
  */
 public final class ZipContainer implements ZipEntrySource {
-  /** The limit for a part that is parsed as a stream. */
-  private static final long MAX_STREAMED_BYTES = 100L << 20;
-
-  /** The limit for any other part, which POI may load as a tree many times its size. */
-  private static final long MAX_LOADED_BYTES = 6L << 20;
-
-  /** The limit for one attribute or comment, which the XML parser buffers whole. */
-  private static final long MAX_TOKEN_BYTES = 8L << 20;
-
-  private static final long MAX_TOTAL_BYTES = 160L << 20;
-  private static final int MAX_DEPTH = 200;
 
   /** POI reads only the transitional namespaces, which Strict Open XML files do not use. */
   private static final Map<String, String> STRICT_NAMESPACES =
@@ -56,13 +42,10 @@ public final class ZipContainer implements ZipEntrySource {
   private static final String STRICT = "http://purl.oclc.org/ooxml/";
 
   private final ZipFile zip;
-  private long inflated;
-  private long nextEventBy = Long.MAX_VALUE;
-  private boolean exceeded;
   private boolean strict;
   private boolean closed;
 
-  public ZipContainer(SeekableByteChannel content) throws IOException {
+  private ZipContainer(SeekableByteChannel content) throws IOException {
     zip = ZipFile.builder().setSeekableByteChannel(content).setIgnoreLocalFileHeader(true).get();
   }
 
@@ -76,53 +59,24 @@ public final class ZipContainer implements ZipEntrySource {
     return OPCPackage.open(this);
   }
 
-  /** Returns whether a limit was reached, which POI may report as any kind of failure. */
-  public boolean exceededLimit() {
-    return exceeded;
-  }
-
   /** Streams an XML part to the handler. Does nothing if there is no such part. */
   public void parse(String name, ContentHandler handler) throws IOException {
     try (InputStream part = stream(name)) {
       if (getEntry(name) != null) {
         XMLReader reader = XMLHelper.newXMLReader();
-        reader.setProperty("jdk.xml.maxElementDepth", Integer.toString(MAX_DEPTH));
-        reader.setContentHandler(watching(handler));
+        reader.setContentHandler(handler);
         reader.setErrorHandler(new DefaultHandler()); // the default prints to standard error
-        nextEventBy = inflated + MAX_TOKEN_BYTES;
         reader.parse(new InputSource(part));
       }
     } catch (SAXException | ParserConfigurationException malformed) {
       throw new IOException("A part is not well-formed XML", malformed);
-    } finally {
-      nextEventBy = Long.MAX_VALUE;
     }
-  }
-
-  private ContentHandler watching(ContentHandler handler) {
-    XMLFilterImpl filter =
-        new XMLFilterImpl() {
-          @Override
-          public void startElement(String uri, String name, String qualified, Attributes attributes)
-              throws SAXException {
-            nextEventBy = inflated + MAX_TOKEN_BYTES;
-            super.startElement(uri, name, qualified, attributes);
-          }
-
-          @Override
-          public void characters(char[] text, int start, int length) throws SAXException {
-            nextEventBy = inflated + MAX_TOKEN_BYTES;
-            super.characters(text, start, length);
-          }
-        };
-    filter.setContentHandler(handler);
-    return filter;
   }
 
   /** Opens a part for streaming. A missing part is empty. */
   public InputStream stream(String name) throws IOException {
     ZipArchiveEntry entry = getEntry(name);
-    return entry == null ? InputStream.nullInputStream() : open(entry, MAX_STREAMED_BYTES);
+    return entry == null ? InputStream.nullInputStream() : getInputStream(entry);
   }
 
   /** Returns the name of the main part of an Office Open XML package. */
@@ -166,24 +120,7 @@ public final class ZipContainer implements ZipEntrySource {
 
   @Override
   public InputStream getInputStream(ZipArchiveEntry entry) throws IOException {
-    return open(entry, MAX_LOADED_BYTES);
-  }
-
-  private InputStream open(ZipArchiveEntry entry, long limit) throws IOException {
-    InputStream part =
-        new ProxyInputStream(zip.getInputStream(entry)) {
-          private long read;
-
-          @Override
-          protected void afterRead(int count) throws IOException {
-            read += Math.max(0, count);
-            inflated += Math.max(0, count);
-            if (read > limit || inflated > Math.min(MAX_TOTAL_BYTES, nextEventBy)) {
-              exceeded = true;
-              throw new IOException("The file is too large when unpacked");
-            }
-          }
-        };
+    InputStream part = zip.getInputStream(entry);
     if (strict) {
       part = new BufferedInputStream(part);
       for (Map.Entry<String, String> namespace : STRICT_NAMESPACES.entrySet()) {

@@ -6,17 +6,17 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.pdfbox.pdmodel.PDDocument;
 import org.candour.document.convert.Conversions;
 import org.candour.document.convert.OfficeConverter;
 import org.candour.document.pdf.Booklet.UnprintableReason;
-import org.candour.document.text.Deadline;
 import org.candour.document.text.DocumentFormat;
 import org.candour.document.text.DocumentText;
 import org.candour.document.text.DocumentText.Enclosure;
 import org.candour.document.text.DocumentText.Feature;
 import org.candour.document.text.TextExtractor;
-import org.candour.document.text.UnreadableFileException;
+import org.candour.document.worker.FileContent;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.WorkerPool;
 
 /** Prepares the attached files of one booklet for printing, within the limits for all of them. */
 final class Attachments implements AutoCloseable {
@@ -27,6 +27,11 @@ final class Attachments implements AutoCloseable {
   /** The limits for text, which are about as much as {@link #MAX_PAGES} can hold. */
   private static final TextExtractor.Limits TEXT_LIMITS =
       new TextExtractor.Limits(2_000_000, Duration.ofSeconds(30));
+
+  /** Only the threads that build packs start these workers, which inherit their low priority. */
+  private static final WorkerPool WORKERS = new WorkerPool();
+
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
   private static final int CHARACTERS_PER_PAGE = 4_500;
   private static final int BLOCKS_PER_PAGE = 30;
@@ -53,7 +58,7 @@ final class Attachments implements AutoCloseable {
       List<Enclosure> enclosures) {}
 
   Attachments(Optional<OfficeConverter> converter, OtherScripts scripts) {
-    this.conversions = new Conversions(converter);
+    this.conversions = new Conversions(converter, WORKERS);
     this.scripts = scripts;
   }
 
@@ -77,36 +82,36 @@ final class Attachments implements AutoCloseable {
    * Prepares a file.
    *
    * @param convert whether to use the converter, if there is one
-   * @param target holds the imported pages until they are written
    */
-  Prepared prepare(byte[] file, String type, boolean convert, PDDocument target)
-      throws UnprintableFileException {
-    Set<Remark> remarks = EnumSet.noneOf(Remark.class);
+  Prepared prepare(FileContent file, String type, boolean convert)
+      throws IOException, UnprintableFileException {
     try {
-      DocumentFormat format = DocumentFormat.of(file, type);
+      DocumentFormat format =
+          WORKERS.run(this, file, TIME_LIMIT, content -> DocumentFormat.of(content, type));
       return switch (format) {
-        case PDF -> pages(PdfPages.of(file, maxPages(), target, remarks), remarks);
-        case PICTURE -> pages(PicturePages.of(file, maxPages(), target, remarks), remarks);
-        default -> document(file, type, convert ? Optional.of(format) : Optional.empty(), target);
+        case PDF, PICTURE -> pages(file, format, EnumSet.noneOf(Remark.class));
+        default -> document(file, type, convert ? Optional.of(format) : Optional.empty());
       };
     } catch (UnreadableFileException e) {
       throw UnprintableFileException.of(e);
-    } catch (Deadline.LimitReachedException e) {
-      throw new UnprintableFileException(UnprintableReason.SLOW);
-    } catch (IOException | RuntimeException | StackOverflowError e) { // all signs of damage
-      throw new UnprintableFileException(UnprintableReason.DAMAGED);
     }
   }
 
-  private static Prepared pages(List<ImportedPage> pages, Set<Remark> remarks) {
-    return new Prepared(pages, List.of(), remarks, List.of());
+  private Prepared pages(FileContent file, DocumentFormat format, Set<Remark> remarks)
+      throws IOException, UnreadableFileException, UnprintableFileException {
+    int most = maxPages();
+    ImportedPages imported =
+        WORKERS.run(this, file, TIME_LIMIT, content -> ImportedPages.read(content, format, most));
+    remarks.addAll(imported.remarks());
+    return new Prepared(imported.open(), List.of(), remarks, List.of());
   }
 
   /** The text is read first even for conversion, so that an oversized file is refused quickly. */
-  private Prepared document(
-      byte[] file, String type, Optional<DocumentFormat> convertFrom, PDDocument target)
+  private Prepared document(FileContent file, String type, Optional<DocumentFormat> convertFrom)
       throws IOException, UnreadableFileException, UnprintableFileException {
-    DocumentText text = TextExtractor.extract(file, type, TEXT_LIMITS);
+    DocumentText text =
+        WORKERS.run(
+            this, file, TIME_LIMIT, content -> TextExtractor.extract(content, type, TEXT_LIMITS));
     List<Passage> passages = SimplifiedLayout.of(text);
     if (text.has(Feature.TRUNCATED) || isTooLong(passages)) {
       throw new UnprintableFileException(UnprintableReason.LONG);
@@ -121,8 +126,8 @@ final class Attachments implements AutoCloseable {
     Optional<byte[]> converted = convertFrom.flatMap(from -> conversions.toPdf(file, from, text));
     if (converted.isPresent()) {
       try {
-        return pages(PdfPages.of(converted.get(), maxPages(), target, remarks), remarks);
-      } catch (IOException | UnreadableFileException e) {
+        return pages(FileContent.of(converted.get()), DocumentFormat.PDF, remarks);
+      } catch (UnreadableFileException e) {
         remarks.add(Remark.SIMPLIFIED); // the converter wrote a damaged PDF
       }
     }

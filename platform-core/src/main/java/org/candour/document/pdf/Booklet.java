@@ -1,11 +1,10 @@
 package org.candour.document.pdf;
 
-import java.io.IOException;
-import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.candour.document.worker.FileContent;
 
 /**
  * Papers printed as one document: a cover, a table of contents and the parts, with every page
@@ -67,9 +66,9 @@ public record Booklet(
      * @param convert whether to use the converter, if there is one. A file that was first printed
      *     without it must be printed so again, to fit its pages.
      */
-    record Attached(String type, long length, Source content, boolean convert) implements Body {
-      public Attached(String type, long length, Source content) {
-        this(type, length, content, true);
+    record Attached(String type, FileContent content, boolean convert) implements Body {
+      public Attached(String type, FileContent content) {
+        this(type, content, true);
       }
     }
 
@@ -78,12 +77,6 @@ public record Booklet(
 
     /** A placeholder explaining why the content is absent. */
     record Missing(String why) implements Body {}
-  }
-
-  /** Supplies a file's content on demand. */
-  @FunctionalInterface
-  public interface Source {
-    void writeTo(OutputStream out) throws IOException;
   }
 
   /**
@@ -129,7 +122,7 @@ public record Booklet(
     DAMAGED("It is damaged."),
     LONG("It has too many pages."),
     LARGE("It is too large."),
-    SLOW("It takes too long to print."),
+    SLOW("It takes too much time or memory to read."),
     INTERACTIVE("It is an interactive form or a portfolio, whose content is not on its pages."),
     CONCEALED("It has hidden content that cannot be removed from its pages.");
 

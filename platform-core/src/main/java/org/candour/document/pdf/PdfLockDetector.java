@@ -1,7 +1,7 @@
 package org.candour.document.pdf;
 
 import java.io.IOException;
-import org.apache.pdfbox.io.RandomAccessRead;
+import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.pdfbox.pdfparser.PDFParser;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 
@@ -13,9 +13,9 @@ public final class PdfLockDetector {
    * Returns whether the PDF is locked. Many encrypted PDFs open without a password, so this tries
    * to open it. It reads only the cross-reference table and does not report damage.
    */
-  public static boolean isLocked(RandomAccessRead pdf) {
+  public static boolean isLocked(byte[] pdf) {
     try {
-      new PDFParser(pdf).parse(false).close();
+      new PDFParser(new RandomAccessReadBuffer(pdf)).parse(false).close();
       return false;
     } catch (InvalidPasswordException | LinkageError locked) {
       return true; // certificate encryption needs an optional library that is not bundled

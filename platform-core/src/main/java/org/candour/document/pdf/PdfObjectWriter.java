@@ -38,6 +38,7 @@ final class PdfObjectWriter {
 
   private final OutputStream out;
   private long position;
+  private long structureBytes;
 
   /** By object number: a file offset, or the negated object stream number and index within it. */
   private long[] locations = new long[1024];
@@ -136,6 +137,11 @@ final class PdfObjectWriter {
     out.flush();
   }
 
+  /** Returns the uncompressed size of what has been written, without the data of streams. */
+  long structureBytes() {
+    return structureBytes;
+  }
+
   private byte[] crossReference(int number) {
     long location = locations[number];
     ByteBuffer row = ByteBuffer.allocate(11);
@@ -155,6 +161,7 @@ final class PdfObjectWriter {
     stream.setLong(COSName.LENGTH, stream.getLength());
     ByteArrayOutputStream head = new ByteArrayOutputStream();
     serialize(stream, head);
+    structureBytes += head.size();
     locations[number] = position;
     emit(number + " 0 obj\n");
     emit(head);
@@ -192,6 +199,7 @@ final class PdfObjectWriter {
     }
     writeDeflated(
         batchNumber, "/Type /ObjStm /N " + batchSize + " /First " + batchIndex.length(), data);
+    structureBytes += batchIndex.length() + batch.size();
     batch.reset();
     batchIndex.setLength(0);
     batchSize = 0;

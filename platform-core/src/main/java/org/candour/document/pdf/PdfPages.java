@@ -4,14 +4,12 @@ import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.apache.pdfbox.contentstream.operator.Operator;
-import org.apache.pdfbox.cos.COSBase;
 import org.apache.pdfbox.cos.COSDictionary;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.cos.COSStream;
@@ -26,15 +24,12 @@ import org.apache.pdfbox.pdmodel.graphics.optionalcontent.PDOptionalContentGroup
 import org.apache.pdfbox.pdmodel.graphics.optionalcontent.PDOptionalContentProperties;
 import org.apache.pdfbox.rendering.ImageType;
 import org.apache.pdfbox.rendering.PDFRenderer;
-import org.apache.pdfbox.rendering.PageDrawer;
-import org.apache.pdfbox.rendering.PageDrawerParameters;
 import org.apache.pdfbox.rendering.RenderDestination;
 import org.candour.document.pdf.Booklet.UnprintableReason;
-import org.candour.document.text.Deadline;
 import org.candour.document.text.FlattenedPdf;
 import org.candour.document.text.Layers;
 import org.candour.document.text.PageScan;
-import org.candour.document.text.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException;
 
 /**
  * Imports what the pages of a PDF show. A page that hides nothing is copied, with its text. Any
@@ -42,7 +37,6 @@ import org.candour.document.text.UnreadableFileException;
  * Scripts, links and embedded files are never copied.
  */
 final class PdfPages {
-  private static final Duration TIME_LIMIT = Duration.ofSeconds(90);
 
   /** The longer side of a page that is imported as a picture: 170 dots an inch on A4. */
   private static final float PICTURE_PIXELS = 2_000;
@@ -52,12 +46,10 @@ final class PdfPages {
 
   private final FlattenedPdf pdf;
   private final PDDocument target;
-  private final Deadline deadline;
 
-  private PdfPages(FlattenedPdf pdf, PDDocument target, Deadline deadline) {
+  private PdfPages(FlattenedPdf pdf, PDDocument target) {
     this.pdf = pdf;
     this.target = target;
-    this.deadline = deadline;
   }
 
   /**
@@ -67,8 +59,7 @@ final class PdfPages {
    */
   static List<ImportedPage> of(byte[] file, int maxPages, PDDocument target, Set<Remark> remarks)
       throws IOException, UnreadableFileException, UnprintableFileException {
-    Deadline deadline = new Deadline(TIME_LIMIT);
-    try (FlattenedPdf pdf = FlattenedPdf.open(file, deadline)) {
+    try (FlattenedPdf pdf = FlattenedPdf.open(file)) {
       if (pdf.hasOnlyPlaceholderPages()) {
         throw new UnprintableFileException(UnprintableReason.INTERACTIVE);
       } else if (pdf.pageCount() == 0) {
@@ -76,7 +67,7 @@ final class PdfPages {
       } else if (pdf.pageCount() > maxPages) {
         throw new UnprintableFileException(UnprintableReason.LONG);
       }
-      List<ImportedPage> pages = new PdfPages(pdf, target, deadline).all();
+      List<ImportedPage> pages = new PdfPages(pdf, target).all();
       pdf.losses().forEach(loss -> remarks.add(remark(loss)));
       return pages;
     }
@@ -91,8 +82,7 @@ final class PdfPages {
     };
   }
 
-  private List<ImportedPage> all()
-      throws IOException, UnreadableFileException, UnprintableFileException {
+  private List<ImportedPage> all() throws IOException, UnprintableFileException {
     fixLayers();
     int count = pdf.pageCount();
     ImportedPage[] pages = new ImportedPage[count];
@@ -236,28 +226,9 @@ final class PdfPages {
     }
     PDRectangle box = pdf.document().getPage(index).getCropBox();
     float scale = PICTURE_PIXELS / Math.max(box.getWidth(), box.getHeight());
-    BufferedImage image =
-        renderer().renderImage(index, scale, ImageType.RGB, RenderDestination.VIEW);
-    return ImportedPage.of(PicturePages.embed(image, hasPictures, target));
-  }
-
-  private PDFRenderer renderer() {
-    PDFRenderer renderer =
-        new PDFRenderer(pdf.document()) {
-          @Override
-          protected PageDrawer createPageDrawer(PageDrawerParameters parameters)
-              throws IOException {
-            return new PageDrawer(parameters) {
-              @Override
-              protected void processOperator(Operator operator, List<COSBase> operands)
-                  throws IOException {
-                deadline.check();
-                super.processOperator(operator, operands);
-              }
-            };
-          }
-        };
+    PDFRenderer renderer = new PDFRenderer(pdf.document());
     renderer.setSubsamplingAllowed(true);
-    return renderer;
+    BufferedImage image = renderer.renderImage(index, scale, ImageType.RGB, RenderDestination.VIEW);
+    return ImportedPage.of(PicturePages.embed(image, hasPictures, target));
   }
 }

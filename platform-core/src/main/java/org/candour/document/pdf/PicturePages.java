@@ -37,7 +37,7 @@ import org.candour.document.pdf.Booklet.UnprintableReason;
  * which leaves behind its location, thumbnails and anything appended to it.
  */
 final class PicturePages {
-  /** The decompression-bomb limit. */
+  /** A JPEG is decoded outside the heap, where the worker's limit does not apply. */
   static final long MAX_PIXELS = 120_000_000;
 
   /** A picture with more pixels than a page scanned at 300 dots an inch is reduced. */
@@ -51,7 +51,6 @@ final class PicturePages {
 
   static {
     ImageIO.setUseCache(false); // the cache would write images to disk while reading them
-    ImageIO.scanForPlugins(); // a server may have built the registry before deploying the war
   }
 
   private PicturePages() {}

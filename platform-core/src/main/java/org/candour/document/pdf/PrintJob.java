@@ -1,6 +1,5 @@
 package org.candour.document.pdf;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,8 +8,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import org.apache.pdfbox.cos.COSName;
@@ -29,14 +26,13 @@ import org.candour.document.pdf.PdfAssembler.Bookmark;
 import org.candour.document.pdf.PdfPrinter.PageOverflowException;
 import org.candour.document.pdf.PdfPrinter.Progress;
 import org.candour.document.text.DocumentText.Enclosure;
+import org.candour.document.worker.FileContent;
 
 /**
  * Prints one document, a segment at a time. The parts of a booklet are printed first, and the cover
  * and contents last, when the page of each part is known.
  */
 final class PrintJob {
-  /** An attached file is in memory while it is copied, so all jobs share one turn for that. */
-  private static final Lock ATTACHMENT_TURN = new ReentrantLock(true);
 
   private static final int BLANK_PAGES_PER_SEGMENT = 200;
 
@@ -97,7 +93,9 @@ final class PrintJob {
       return PART_COST + PrintSize.of(written.passages()).cost();
     }
     return PART_COST
-        + (part.body() instanceof Body.Attached file ? file.length() / BYTES_PER_COST : 0);
+        + (part.body() instanceof Body.Attached file
+            ? file.content().length() / BYTES_PER_COST
+            : 0);
   }
 
   /** Prints a part. Its page numbers do not yet allow for the cover and contents. */
@@ -203,17 +201,10 @@ final class PrintJob {
   private Set<Remark> printAttachment(
       Part part, Body.Attached file, Attachments attachments, DoubleConsumer progress)
       throws IOException, UnprintableFileException {
-    attachments.admit(file.length());
-    ATTACHMENT_TURN.lock();
-    try {
-      ByteArrayOutputStream content = new ByteArrayOutputStream((int) file.length());
-      file.content().writeTo(content);
-      int end = part.pages() == 0 ? Integer.MAX_VALUE : pdf.pageCount() + part.pages();
-      return new FileJob(attachments, file.convert(), end, progress)
-          .print(part, content.toByteArray(), file.type(), true);
-    } finally {
-      ATTACHMENT_TURN.unlock();
-    }
+    attachments.admit(file.content().length());
+    int end = part.pages() == 0 ? Integer.MAX_VALUE : pdf.pageCount() + part.pages();
+    return new FileJob(attachments, file.convert(), end, progress)
+        .print(part, file.content(), file.type(), true);
   }
 
   private void printNotice(Part part, String notice) throws IOException {
@@ -238,27 +229,24 @@ final class PrintJob {
       this.progress = progress;
     }
 
-    Set<Remark> print(Part part, byte[] content, String type, boolean withEnclosures)
+    Set<Remark> print(Part part, FileContent content, String type, boolean withEnclosures)
         throws IOException, UnprintableFileException {
       int before = pdf.pageCount();
-      Attachments.Prepared file;
-      try (PDDocument imported = new PDDocument()) {
-        file = attachments.prepare(content, type, convert || !withEnclosures, imported);
-        if (!fits(part, file)) {
-          throw new UnprintableFileException(UnprintableReason.LONG);
-        }
-        if (file.pages().isEmpty()) {
-          printText(opening(part, file), new TextFlow("h3", file.passages()), false, progress);
-        } else {
-          printPages(part, file);
-        }
+      Attachments.Prepared file = attachments.prepare(content, type, convert || !withEnclosures);
+      if (!fits(part, file)) {
+        throw new UnprintableFileException(UnprintableReason.LONG);
+      }
+      if (file.pages().isEmpty()) {
+        printText(opening(part, file), new TextFlow("h3", file.passages()), false, progress);
+      } else {
+        printPages(part, file);
       }
       attachments.countPages(pdf.pageCount() - before);
       Set<Remark> remarks = new HashSet<>(file.remarks());
       for (int i = 0; i < file.enclosures().size(); i++) {
         if (!withEnclosures
             || i >= MAX_ENCLOSURES
-            || !printEnclosure(part, file.enclosures().get(i))) {
+            || !printEnclosure(part, content, file.enclosures().get(i))) {
           remarks.add(Remark.EMBEDDED_FILES);
         }
       }
@@ -285,11 +273,12 @@ final class PrintJob {
       }
     }
 
-    private boolean printEnclosure(Part email, Enclosure enclosure) throws IOException {
+    private boolean printEnclosure(Part email, FileContent message, Enclosure enclosure)
+        throws IOException {
       progress.accept(1);
       Part part = new Part("", enclosure.name(), "Attached to " + email.title(), email.body(), 0);
       try {
-        return !print(part, enclosure.content(), enclosure.mediaType(), false)
+        return !print(part, message.derived(enclosure.content()), enclosure.mediaType(), false)
             .contains(Remark.EMBEDDED_FILES);
       } catch (UnprintableFileException e) {
         if (pdf.pageCount() < end) {

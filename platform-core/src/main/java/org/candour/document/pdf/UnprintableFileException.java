@@ -1,7 +1,7 @@
 package org.candour.document.pdf;
 
 import org.candour.document.pdf.Booklet.UnprintableReason;
-import org.candour.document.text.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException;
 
 /** Thrown when an attached file cannot be printed. */
 final class UnprintableFileException extends Exception {
@@ -20,6 +20,7 @@ final class UnprintableFileException extends Exception {
           case LOCKED -> UnprintableReason.LOCKED;
           case DAMAGED -> UnprintableReason.DAMAGED;
           case TOO_LARGE -> UnprintableReason.LARGE;
+          case STOPPED, GIVEN_UP -> UnprintableReason.SLOW;
         });
   }
 

@@ -1,5 +1,6 @@
 package org.candour.document.table;
 
+import java.io.Serializable;
 import java.util.regex.Pattern;
 
 /**
@@ -14,7 +15,8 @@ import java.util.regex.Pattern;
  * @param concealed whether its text has the colour of its background, and so cannot be read
  */
 public record Cell(
-    String text, String isoDate, String fill, boolean struck, boolean merged, boolean concealed) {
+    String text, String isoDate, String fill, boolean struck, boolean merged, boolean concealed)
+    implements Serializable {
   public static final Cell EMPTY = of("");
 
   /** The text of a formula that was saved without its result. */

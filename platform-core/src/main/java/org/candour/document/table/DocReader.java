@@ -1,5 +1,6 @@
 package org.candour.document.table;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,14 +14,13 @@ import org.apache.poi.hwpf.usermodel.TableCell;
 import org.apache.poi.hwpf.usermodel.TableIterator;
 import org.apache.poi.hwpf.usermodel.TableRow;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
-import org.candour.document.office.OleContainer;
 
 /** Reads the tables of a Word 97-2003 document with POI. */
 final class DocReader {
   private DocReader() {}
 
   static void read(byte[] content, TableCollector tables) throws IOException {
-    try (POIFSFileSystem ole = OleContainer.open(content);
+    try (POIFSFileSystem ole = new POIFSFileSystem(new ByteArrayInputStream(content));
         HWPFDocument document = new HWPFDocument(ole)) {
       for (TableIterator all = new TableIterator(document.getRange()); all.hasNext(); ) {
         Table table = all.next();

@@ -12,7 +12,6 @@ import org.xml.sax.helpers.DefaultHandler;
 
 /** The styles of an OpenDocument file, as far as they affect what a cell means. */
 final class OpenDocumentStyles extends DefaultHandler {
-  private static final int MAX_PROPERTIES = 200_000;
   private static final int MAX_INHERITANCE = 10;
   private static final String PARENT = "parent-style-name";
   private static final String DATA_STYLE = "data-style-name";
@@ -44,9 +43,6 @@ final class OpenDocumentStyles extends DefaultHandler {
   }
 
   private void put(String property, String value) {
-    if (properties.size() >= MAX_PROPERTIES) {
-      throw new TableCollector.TooLargeException();
-    }
     if (!value.isEmpty() && !current.isEmpty()) {
       properties.put(new Key(current, property), value);
     }

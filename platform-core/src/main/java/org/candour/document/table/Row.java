@@ -1,5 +1,6 @@
 package org.candour.document.table;
 
+import java.io.Serializable;
 import java.util.List;
 
 /**
@@ -9,7 +10,8 @@ import java.util.List;
  * @param hidden whether it is hidden or filtered out
  * @param notes what the reader had to guess about this row, as sentences for the user
  */
-public record Row(int number, List<Cell> cells, boolean hidden, List<String> notes) {
+public record Row(int number, List<Cell> cells, boolean hidden, List<String> notes)
+    implements Serializable {
   public Row {
     cells = List.copyOf(cells);
     notes = List.copyOf(notes);

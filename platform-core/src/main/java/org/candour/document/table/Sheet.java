@@ -1,5 +1,6 @@
 package org.candour.document.table;
 
+import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
 import org.apache.poi.ss.util.CellReference;
@@ -17,7 +18,8 @@ public record Sheet(
     List<Row> rows,
     Set<Integer> hiddenColumns,
     boolean truncated,
-    List<String> notes) {
+    List<String> notes)
+    implements Serializable {
   public Sheet {
     rows = List.copyOf(rows);
     hiddenColumns = Set.copyOf(hiddenColumns);

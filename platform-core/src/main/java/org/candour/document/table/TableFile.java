@@ -1,5 +1,6 @@
 package org.candour.document.table;
 
+import java.io.Serializable;
 import java.util.List;
 
 /**
@@ -8,7 +9,8 @@ import java.util.List;
  * @param unreadSheets how many more sheets there are beyond the {@link TableLimits limit}
  * @param notes what was left out or assumed in the whole file, as sentences for the user
  */
-public record TableFile(List<Sheet> sheets, int unreadSheets, List<String> notes) {
+public record TableFile(List<Sheet> sheets, int unreadSheets, List<String> notes)
+    implements Serializable {
   public TableFile {
     sheets = List.copyOf(sheets);
     notes = List.copyOf(notes);

@@ -94,24 +94,13 @@ public final class TableReader {
   private static void readZip(OfficeFormat format, byte[] content, TableCollector tables)
       throws IOException, UnreadableTableException {
     try (ZipContainer zip = ZipContainer.of(content)) {
-      try {
-        switch (format) {
-          case XLSX -> XlsxReader.read(zip, tables);
-          case DOCX -> zip.parse(zip.mainPart().orElseThrow(), new DocxTableHandler(tables));
-          default -> OpenDocumentHandler.read(zip, tables);
-        }
-      } catch (IOException
-          | OpenXML4JException
-          | SAXException
-          | XmlException
-          | RuntimeException e) {
-        throw zip.exceededLimit() || e instanceof TableCollector.TooLargeException
-            ? tooLarge()
-            : damaged();
+      switch (format) {
+        case XLSX -> XlsxReader.read(zip, tables);
+        case DOCX -> zip.parse(zip.mainPart().orElseThrow(), new DocxTableHandler(tables));
+        default -> OpenDocumentHandler.read(zip, tables);
       }
-      if (zip.exceededLimit()) {
-        throw tooLarge();
-      }
+    } catch (OpenXML4JException | SAXException | XmlException e) {
+      throw damaged();
     }
   }
 
@@ -149,11 +138,11 @@ public final class TableReader {
         "This file is " + description + ", so its tables cannot be read.", remedy);
   }
 
-  private static UnreadableTableException damaged() {
+  public static UnreadableTableException damaged() {
     return new UnreadableTableException("This file is damaged or incomplete.", SAVE_AGAIN);
   }
 
-  private static UnreadableTableException tooLarge() {
+  public static UnreadableTableException tooLarge() {
     return new UnreadableTableException(
         UnreadableTableException.TOO_LARGE,
         "Copy the rows you need into a new file and choose that.");

@@ -1,5 +1,6 @@
 package org.candour.document.table;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -37,7 +38,6 @@ import org.apache.poi.poifs.filesystem.POIFSFileSystem;
 import org.apache.poi.ss.usermodel.BuiltinFormats;
 import org.apache.poi.ss.usermodel.FormulaError;
 import org.apache.poi.ss.util.CellRangeAddress;
-import org.candour.document.office.OleContainer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an Excel 97-2003 workbook from POI's stream of records. */
@@ -63,7 +63,7 @@ final class XlsReader {
   }
 
   static void read(byte[] content, TableCollector tables) throws IOException {
-    try (POIFSFileSystem ole = OleContainer.open(content);
+    try (POIFSFileSystem ole = new POIFSFileSystem(new ByteArrayInputStream(content));
         InputStream workbook =
             ole.createDocumentInputStream(HSSFWorkbook.getWorkbookDirEntryName(ole.getRoot()))) {
       XlsReader reader = new XlsReader(tables);

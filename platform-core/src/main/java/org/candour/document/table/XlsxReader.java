@@ -18,9 +18,7 @@ import org.openxmlformats.schemas.spreadsheetml.x2006.main.CTSheet;
 import org.openxmlformats.schemas.spreadsheetml.x2006.main.CTWorkbook;
 import org.openxmlformats.schemas.spreadsheetml.x2006.main.STSheetState;
 import org.openxmlformats.schemas.spreadsheetml.x2006.main.WorkbookDocument;
-import org.xml.sax.Attributes;
 import org.xml.sax.SAXException;
-import org.xml.sax.helpers.AttributesImpl;
 
 /** Reads an .xlsx or .xlsm workbook with POI's streaming API. */
 final class XlsxReader {
@@ -37,7 +35,8 @@ final class XlsxReader {
           WorkbookDocument.Factory.parse(xml, POIXMLTypeLoader.DEFAULT_XML_OPTIONS).getWorkbook();
     }
     StylesTable styles = new XSSFReader(parts).getStylesTable();
-    SharedStrings strings = new SharedStrings();
+    ReadOnlySharedStringsTable strings =
+        new ReadOnlySharedStringsTable(InputStream.nullInputStream(), false);
     for (PackagePart part : withType(parts, XSSFRelation.SHARED_STRINGS)) {
       zip.parse(part.getPartName().getName(), strings);
     }
@@ -57,38 +56,5 @@ final class XlsxReader {
 
   private static List<PackagePart> withType(OPCPackage parts, XSSFRelation relation) {
     return parts.getPartsByContentType(relation.getContentType());
-  }
-
-  /** POI's table of shared strings, with limits on what it holds. */
-  private static final class SharedStrings extends ReadOnlySharedStringsTable {
-    private static final int MAX_STRINGS = 1_000_000;
-    private static final int MAX_CHARACTERS = 24 << 20;
-
-    private int stringCount;
-    private int characterCount;
-
-    SharedStrings() throws IOException, SAXException {
-      super(InputStream.nullInputStream(), false);
-    }
-
-    @Override
-    public void startElement(String uri, String name, String qualified, Attributes attributes)
-        throws SAXException {
-      if (name.equals("si") && ++stringCount > MAX_STRINGS) {
-        throw new TableCollector.TooLargeException();
-      }
-      // without the declared count, for which POI would allocate space
-      super.startElement(
-          uri, name, qualified, name.equals("sst") ? new AttributesImpl() : attributes);
-    }
-
-    @Override
-    public void characters(char[] text, int start, int length) throws SAXException {
-      characterCount += length;
-      if (characterCount > MAX_CHARACTERS) {
-        throw new TableCollector.TooLargeException();
-      }
-      super.characters(text, start, length);
-    }
   }
 }

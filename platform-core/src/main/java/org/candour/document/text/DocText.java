@@ -13,7 +13,8 @@ import org.apache.poi.hwpf.usermodel.Paragraph;
 import org.apache.poi.hwpf.usermodel.Range;
 import org.candour.document.ControlCharacters;
 import org.candour.document.text.DocumentText.Feature;
-import org.candour.document.text.UnreadableFileException.Reason;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException.Reason;
 
 /** Reads a Word 97 to 2003 document. */
 final class DocText {

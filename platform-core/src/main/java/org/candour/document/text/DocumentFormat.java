@@ -6,7 +6,8 @@ import java.util.Optional;
 import org.apache.poi.poifs.filesystem.FileMagic;
 import org.candour.document.office.OfficeFile;
 import org.candour.document.office.OfficeInspector;
-import org.candour.document.text.UnreadableFileException.Reason;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException.Reason;
 
 /** The format that decides which reader a file gets. It comes from the content, not the name. */
 public enum DocumentFormat {

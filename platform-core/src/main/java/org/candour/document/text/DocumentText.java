@@ -1,5 +1,6 @@
 package org.candour.document.text;
 
+import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,7 +11,8 @@ import java.util.stream.Collectors;
  * @param features what else the file has that a reader of the text may need to know about
  * @param enclosures the attachments of an email, whose text is not in the blocks
  */
-public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclosure> enclosures) {
+public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclosure> enclosures)
+    implements Serializable {
   public DocumentText {
     blocks = List.copyOf(blocks);
     features = Set.copyOf(features);
@@ -18,7 +20,7 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
   }
 
   /** A heading, paragraph or table. Its only control characters are line feeds. */
-  public sealed interface Block {
+  public sealed interface Block extends Serializable {
     String text();
   }
 
@@ -56,7 +58,7 @@ public record DocumentText(List<Block> blocks, Set<Feature> features, List<Enclo
 
   /** A file attached to an email. The content is empty if it is not an ordinary file. */
   @SuppressWarnings("ArrayRecordComponent") // never compared, and too large to copy
-  public record Enclosure(String name, String mediaType, byte[] content) {}
+  public record Enclosure(String name, String mediaType, byte[] content) implements Serializable {}
 
   public boolean has(Feature feature) {
     return features.contains(feature);

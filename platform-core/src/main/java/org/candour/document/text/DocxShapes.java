@@ -23,12 +23,11 @@ final class DocxShapes {
 
   private DocxShapes() {}
 
-  static boolean anyInFront(XMLStreamReader xml, Deadline deadline) throws XMLStreamException {
+  static boolean anyInFront(XMLStreamReader xml) throws XMLStreamException {
     DocxShapes shape = new DocxShapes();
     for (; xml.hasNext(); xml.next()) {
       if (xml.isStartElement()) {
         shape.start(xml);
-        deadline.check();
       } else if (xml.isEndElement() && CONTAINERS.contains(xml.getLocalName())) {
         if (shape.floating && shape.opaque && !shape.behind) {
           return true;

@@ -116,7 +116,7 @@ final class DocxText {
   /** A shape in a header or footer lies behind the body, so it affects only its own part. */
   private void readPart(PackagePart part, boolean body) throws IOException, XMLStreamException {
     try (InputStream in = zip.stream(part.getPartName().getName())) {
-      boolean covered = DocxShapes.anyInFront(Xml.reader(in), text.deadline());
+      boolean covered = DocxShapes.anyInFront(Xml.reader(in));
       if (covered && body) {
         text.note(Feature.SHAPE_IN_FRONT);
       }
@@ -158,7 +158,6 @@ final class DocxText {
         cellSpan = 1;
       }
       case "p" -> {
-        text.deadline().check();
         paragraphStyle = "";
         paragraphFill = "";
       }

@@ -28,6 +28,7 @@ import org.apache.poi.hsmf.datatypes.Chunks;
 import org.apache.poi.hsmf.datatypes.StringChunk;
 import org.apache.poi.hsmf.exceptions.ChunkNotFoundException;
 import org.candour.document.text.DocumentText.Enclosure;
+import org.candour.document.worker.UnreadableFileException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a saved email: its sender, recipients, date and subject, its body and its attachments. */
@@ -61,7 +62,6 @@ final class EmailText {
   }
 
   private static void body(Entity part, TextCollector text) throws IOException {
-    text.deadline().check();
     if (part.getBody() instanceof Multipart multipart) {
       List<Entity> parts = multipart.getBodyParts();
       for (Entity child : multipart.getSubType().equals("alternative") ? shown(parts) : parts) {

@@ -1,15 +1,10 @@
 package org.candour.document.text;
 
 import java.awt.geom.Rectangle2D;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.EnumSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.zip.InflaterInputStream;
-import java.util.zip.ZipException;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.cos.COSDictionary;
 import org.apache.pdfbox.cos.COSName;
@@ -18,7 +13,6 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.PDPageContentStream.AppendMode;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
-import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.encryption.InvalidPasswordException;
 import org.apache.pdfbox.pdmodel.graphics.blend.BlendMode;
 import org.apache.pdfbox.pdmodel.graphics.form.PDFormXObject;
@@ -27,18 +21,14 @@ import org.apache.pdfbox.pdmodel.interactive.annotation.PDAnnotation;
 import org.apache.pdfbox.pdmodel.interactive.annotation.PDAppearanceStream;
 import org.apache.pdfbox.pdmodel.interactive.form.PDAcroForm;
 import org.apache.pdfbox.util.Matrix;
-import org.candour.document.text.UnreadableFileException.Reason;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException.Reason;
 
 /**
  * A PDF whose form answers and annotations are drawn into its pages, as a PDF reader draws them.
  * Many programs save neither with an appearance, and leave that to the reader.
  */
 public final class FlattenedPdf implements AutoCloseable {
-  /** The decompression-bomb limit for one content stream: a 1 MB file can expand to 1 GB. */
-  private static final long MAX_CONTENT_BYTES = 50L << 20;
-
-  /** The maximum expansion ratio assumed for filters other than Flate. */
-  private static final long MAX_EXPANSION_RATIO = 1000;
 
   /** Annotations that draw nothing unless they have an appearance. */
   private static final Set<String> UNDRAWN = Set.of("Link", "Widget", "Screen");
@@ -52,19 +42,16 @@ public final class FlattenedPdf implements AutoCloseable {
   }
 
   private final PDDocument document;
-  private final Deadline deadline;
   private final Set<Loss> losses = EnumSet.noneOf(Loss.class);
   private boolean formDrawn;
 
-  private FlattenedPdf(PDDocument document, Deadline deadline) {
+  private FlattenedPdf(PDDocument document) {
     this.document = document;
-    this.deadline = deadline;
   }
 
-  public static FlattenedPdf open(byte[] file, Deadline deadline)
-      throws IOException, UnreadableFileException {
+  public static FlattenedPdf open(byte[] file) throws IOException, UnreadableFileException {
     try {
-      return new FlattenedPdf(Loader.loadPDF(file), deadline);
+      return new FlattenedPdf(Loader.loadPDF(file));
     } catch (InvalidPasswordException | LinkageError e) {
       // certificate encryption needs an optional library that is not bundled
       throw new UnreadableFileException(Reason.LOCKED);
@@ -101,17 +88,12 @@ public final class FlattenedPdf implements AutoCloseable {
   }
 
   /** Flattens a page, which must be done once only, and returns what it then shows and hides. */
-  public PageScan flatten(int index) throws IOException, UnreadableFileException {
-    if (!formDrawn && !FormAppearances.draw(document, deadline)) {
+  public PageScan flatten(int index) throws IOException {
+    if (!formDrawn && !FormAppearances.draw(document)) {
       losses.add(Loss.FORM_ANSWERS);
     }
     formDrawn = true;
     PDPage page = document.getPage(index);
-    for (Iterator<PDStream> streams = page.getContentStreams(); streams.hasNext(); ) {
-      if (isTooLarge(streams.next())) {
-        throw new UnreadableFileException(Reason.TOO_LARGE);
-      }
-    }
     Layers layers = new Layers(document);
     List<PDAnnotation> shown =
         page.getAnnotations(
@@ -125,7 +107,6 @@ public final class FlattenedPdf implements AutoCloseable {
       try (PDPageContentStream ink =
           new PDPageContentStream(document, page, AppendMode.APPEND, true, true)) {
         for (PDAnnotation mark : shown) {
-          deadline.check();
           draw(mark, ink);
         }
       }
@@ -136,7 +117,7 @@ public final class FlattenedPdf implements AutoCloseable {
 
   /** Returns what a flattened page shows and hides. */
   public PageScan scan(PDPage page) throws IOException {
-    return new PageScanner(page, new Layers(document), deadline).scan();
+    return new PageScanner(page, new Layers(document)).scan();
   }
 
   private void draw(PDAnnotation mark, PDPageContentStream ink) throws IOException {
@@ -202,22 +183,6 @@ public final class FlattenedPdf implements AutoCloseable {
             on.getLowerLeftY() - (float) drawn.getY() * y));
     ink.drawForm(new PDFormXObject(appearance.getCOSObject()));
     ink.restoreGraphicsState();
-  }
-
-  static boolean isTooLarge(PDStream stream) throws IOException {
-    boolean flate = stream.getFilters().equals(List.of(COSName.FLATE_DECODE));
-    long each = flate || stream.getFilters().isEmpty() ? 1 : MAX_EXPANSION_RATIO;
-    long left = MAX_CONTENT_BYTES;
-    try (InputStream raw = stream.getCOSObject().createRawInputStream();
-        InputStream in = flate ? new InflaterInputStream(raw) : raw) {
-      byte[] buffer = new byte[1 << 13];
-      for (int read = in.read(buffer); read > 0 && left > 0; read = in.read(buffer)) {
-        left -= read * each;
-      }
-    } catch (ZipException | EOFException e) {
-      return false; // readers show a truncated stream as far as it goes
-    }
-    return left <= 0;
   }
 
   @Override

@@ -31,7 +31,7 @@ final class FormAppearances {
   }
 
   /** Gives each answer an appearance, and returns whether that succeeded for all of them. */
-  static boolean draw(PDDocument document, Deadline deadline) {
+  static boolean draw(PDDocument document) {
     PDAcroForm form = document.getDocumentCatalog().getAcroForm(null);
     if (form == null) {
       return true;
@@ -42,7 +42,6 @@ final class FormAppearances {
     FormAppearances appearances = new FormAppearances(document, form);
     boolean complete = true;
     for (PDField field : form.getFieldTree()) {
-      deadline.check();
       complete &= appearances.draw(field);
     }
     return complete;

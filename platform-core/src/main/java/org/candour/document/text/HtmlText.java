@@ -12,7 +12,6 @@ import org.jsoup.select.NodeVisitor;
 
 /** Reads the HTML body of an email. Nothing that it links to is fetched. */
 final class HtmlText implements NodeVisitor {
-  private static final int MAX_CHARACTERS = 4_000_000;
 
   private static final Pattern HIDING_STYLE =
       Pattern.compile(
@@ -28,15 +27,11 @@ final class HtmlText implements NodeVisitor {
   }
 
   static void read(String html, TextCollector text) {
-    if (html.length() > MAX_CHARACTERS) {
-      text.note(Feature.TRUNCATED);
-    }
-    Document page = Jsoup.parse(html.substring(0, Math.min(html.length(), MAX_CHARACTERS)));
+    Document page = Jsoup.parse(html);
     for (Element sheet : page.select("style")) {
       // rules for particular screens follow the general ones
       Matcher rule = CLASS_RULE.matcher(sheet.data().split("@media", 2)[0]);
       while (rule.find()) {
-        text.deadline().check();
         if (HIDING_STYLE.matcher(rule.group(2)).find()) {
           page.body().getElementsByClass(rule.group(1)).forEach(Element::empty);
         }

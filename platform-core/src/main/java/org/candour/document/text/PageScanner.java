@@ -21,7 +21,6 @@ import org.apache.pdfbox.cos.COSDictionary;
 import org.apache.pdfbox.cos.COSName;
 import org.apache.pdfbox.cos.COSStream;
 import org.apache.pdfbox.pdmodel.PDPage;
-import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.apache.pdfbox.pdmodel.documentinterchange.markedcontent.PDPropertyList;
 import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.pdmodel.font.PDType3Font;
@@ -52,7 +51,6 @@ final class PageScanner extends PDFGraphicsStreamEngine {
   private static final float MIN_LEGIBLE_SIZE = 1;
   private static final double OPAQUE = 0.9;
   private static final double INVISIBLE = 0.05;
-  private static final int MAX_OBJECTS = 500_000;
 
   private record Glyph(int index, Point2D centre) {}
 
@@ -63,7 +61,6 @@ final class PageScanner extends PDFGraphicsStreamEngine {
   }
 
   private final Layers layers;
-  private final Deadline deadline;
   private final List<Glyph> readable = new ArrayList<>();
   private final List<Painted> painted = new ArrayList<>();
   private final Deque<Boolean> hiddenSections = new ArrayDeque<>();
@@ -79,10 +76,9 @@ final class PageScanner extends PDFGraphicsStreamEngine {
   /** Whether an enclosing transparency group lets what is under it show through. */
   private boolean inTranslucentGroup;
 
-  PageScanner(PDPage page, Layers layers, Deadline deadline) {
+  PageScanner(PDPage page, Layers layers) {
     super(page);
     this.layers = layers;
-    this.deadline = deadline;
   }
 
   PageScan scan() throws IOException {
@@ -95,10 +91,6 @@ final class PageScanner extends PDFGraphicsStreamEngine {
 
   @Override
   protected void processOperator(Operator operator, List<COSBase> operands) throws IOException {
-    deadline.check();
-    if (glyphs + painted.size() > MAX_OBJECTS) {
-      throw new Deadline.LimitReachedException();
-    }
     if (operator.getName().equals("Do")
         && !operands.isEmpty()
         && operands.get(0) instanceof COSName name) {
@@ -110,7 +102,7 @@ final class PageScanner extends PDFGraphicsStreamEngine {
     }
   }
 
-  private void enterObject(COSName name) throws IOException {
+  private void enterObject(COSName name) {
     COSDictionary listed = getResources().getCOSObject().getCOSDictionary(COSName.XOBJECT);
     COSStream object = listed == null ? null : listed.getCOSStream(name);
     if (object == null) {
@@ -120,11 +112,7 @@ final class PageScanner extends PDFGraphicsStreamEngine {
     if (object.getCOSDictionary(COSName.RESOURCES) != null) {
       resources.add(object.getCOSDictionary(COSName.RESOURCES));
     }
-    if (drawn.add(object)
-        && COSName.FORM.equals(object.getCOSName(COSName.SUBTYPE))
-        && FlattenedPdf.isTooLarge(new PDStream(object))) {
-      throw new Deadline.LimitReachedException();
-    }
+    drawn.add(object);
     enterSection(object.getCOSDictionary(COSName.OC));
   }
 

@@ -9,6 +9,7 @@ import org.apache.pdfbox.pdmodel.font.PDFont;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.apache.pdfbox.util.Matrix;
 import org.apache.pdfbox.util.Vector;
+import org.candour.document.worker.UnreadableFileException;
 
 /**
  * Reads the text that a PDF's pages show, including form answers and the recognised text of a scan.
@@ -25,20 +26,19 @@ public final class PdfText extends PDFTextStripper {
   }
 
   static void read(byte[] file, TextCollector text) throws IOException, UnreadableFileException {
-    read(file, text.deadline(), page -> PlainText.paragraphs(page, text));
+    read(file, page -> PlainText.paragraphs(page, text));
   }
 
   /** Returns the visible text of each page. */
-  public static List<String> ofPages(byte[] file, Deadline deadline)
-      throws IOException, UnreadableFileException {
+  public static List<String> ofPages(byte[] file) throws IOException, UnreadableFileException {
     List<String> pages = new ArrayList<>();
-    read(file, deadline, pages::add);
+    read(file, pages::add);
     return pages;
   }
 
-  private static void read(byte[] file, Deadline deadline, Consumer<String> pages)
+  private static void read(byte[] file, Consumer<String> pages)
       throws IOException, UnreadableFileException {
-    try (FlattenedPdf pdf = FlattenedPdf.open(file, deadline)) {
+    try (FlattenedPdf pdf = FlattenedPdf.open(file)) {
       for (int page = 0; page < pdf.pageCount(); page++) {
         BitSet hidden = pdf.flatten(page).unreadableGlyphs();
         pages.accept(new PdfText(hidden, page).getText(pdf.document()));

@@ -10,12 +10,10 @@ import javax.swing.text.DefaultStyledDocument;
 import javax.swing.text.Element;
 import javax.swing.text.rtf.RTFEditorKit;
 import org.candour.document.text.DocumentText.Feature;
-import org.candour.document.text.UnreadableFileException.Reason;
+import org.candour.document.worker.UnreadableFileException;
 
 /** Reads rich text with the JDK's parser. It knows no tables, so each row becomes a line. */
 final class RtfText {
-  /** The parser cannot be interrupted, so its input is bounded instead. */
-  private static final int MAX_BYTES = 10 << 20;
 
   /** A shape with no wrapping that is not marked as below the text. */
   private static final Pattern SHAPE_IN_FRONT =
@@ -24,9 +22,6 @@ final class RtfText {
   private RtfText() {}
 
   static void read(byte[] file, TextCollector text) throws IOException, UnreadableFileException {
-    if (file.length > MAX_BYTES) {
-      throw new UnreadableFileException(Reason.TOO_LARGE);
-    }
     String source = new String(file, StandardCharsets.ISO_8859_1);
     if (source.contains("\\deleted") || source.contains("\\revised")) {
       text.note(Feature.TRACKED_CHANGES);

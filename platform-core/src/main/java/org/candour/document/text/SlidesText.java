@@ -6,7 +6,6 @@ import java.awt.geom.Rectangle2D;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
@@ -26,14 +25,11 @@ import org.apache.poi.xslf.usermodel.XSLFShape;
 import org.apache.xmlbeans.XmlObject;
 import org.candour.document.office.ZipContainer;
 import org.candour.document.text.DocumentText.Feature;
-import org.candour.document.text.UnreadableFileException.Reason;
 import org.jspecify.annotations.Nullable;
 import org.openxmlformats.schemas.drawingml.x2006.main.CTNonVisualDrawingProps;
 
 /** Reads PowerPoint slides, without hidden slides, hidden shapes, covered text or speaker notes. */
 final class SlidesText {
-  /** POI holds all the slides as a tree, at some twenty times this size. */
-  private static final long MAX_XML_BYTES = 10 << 20;
 
   /** Boxes that overlap by fewer points than this only touch. */
   private static final double MIN_OVERLAP = 4;
@@ -49,15 +45,7 @@ final class SlidesText {
   }
 
   static void readPptx(ZipContainer zip, TextCollector text)
-      throws IOException, InvalidFormatException, UnreadableFileException {
-    long xmlBytes =
-        Collections.list(zip.getEntries()).stream()
-            .filter(entry -> entry.getName().endsWith(".xml"))
-            .mapToLong(entry -> entry.getSize())
-            .sum();
-    if (xmlBytes > MAX_XML_BYTES) {
-      throw new UnreadableFileException(Reason.TOO_LARGE);
-    }
+      throws IOException, InvalidFormatException {
     read(new XMLSlideShow(zip.openPackage()), text);
   }
 
@@ -79,7 +67,6 @@ final class SlidesText {
           }
         }
         for (int i = 0; i < shapes.size(); i++) {
-          text.deadline().check();
           Placed shape = shapes.get(i);
           if (hasText(shape.shape()) && shapes.stream().skip(i + 1L).anyMatch(shape::isUnder)) {
             text.note(Feature.COVERED_TEXT);

@@ -7,7 +7,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.candour.document.ControlCharacters;
-import org.candour.document.text.Deadline.LimitReachedException;
 import org.candour.document.text.DocumentText.Block;
 import org.candour.document.text.DocumentText.Enclosure;
 import org.candour.document.text.DocumentText.Feature;
@@ -28,8 +27,13 @@ final class TextCollector {
   private final List<Enclosure> enclosures = new ArrayList<>();
   private final Deque<OpenTable> tables = new ArrayDeque<>();
   private final StringBuilder line = new StringBuilder();
-  private final Deadline deadline;
+  private final long deadline;
   private int charactersLeft;
+
+  /** Unwinds a reader when a limit on time or size is reached. */
+  static final class LimitReachedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
 
   private static final class OpenTable {
     final List<List<String>> rows = new ArrayList<>();
@@ -38,12 +42,8 @@ final class TextCollector {
   }
 
   TextCollector(TextExtractor.Limits limits) {
-    this.deadline = new Deadline(limits.time());
+    this.deadline = System.nanoTime() + limits.time().toNanos();
     this.charactersLeft = limits.characters();
-  }
-
-  Deadline deadline() {
-    return deadline;
   }
 
   void note(Feature feature) {
@@ -69,10 +69,9 @@ final class TextCollector {
 
   private void spend(int characters) {
     charactersLeft -= characters;
-    if (charactersLeft < 0) {
+    if (charactersLeft < 0 || System.nanoTime() - deadline >= 0) {
       throw new LimitReachedException();
     }
-    deadline.check();
   }
 
   void paragraph(String text) {

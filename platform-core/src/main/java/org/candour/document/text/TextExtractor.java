@@ -2,11 +2,15 @@ package org.candour.document.text;
 
 import java.io.IOException;
 import java.time.Duration;
+import javax.xml.stream.XMLStreamException;
 import org.apache.poi.EncryptedDocumentException;
+import org.apache.poi.openxml4j.exceptions.InvalidFormatException;
 import org.apache.poi.util.RecordFormatException;
-import org.candour.document.text.Deadline.LimitReachedException;
+import org.candour.document.office.ZipContainer;
 import org.candour.document.text.DocumentText.Feature;
-import org.candour.document.text.UnreadableFileException.Reason;
+import org.candour.document.text.TextCollector.LimitReachedException;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException.Reason;
 
 /**
  * Reads the visible text and tables of a file. Hidden text, deleted text, comments, speaker notes
@@ -34,9 +38,6 @@ public final class TextExtractor {
    */
   public static DocumentText extract(byte[] file, String mediaType, Limits limits)
       throws UnreadableFileException {
-    if (file.length > MAX_FILE_BYTES) {
-      throw new UnreadableFileException(Reason.TOO_LARGE);
-    }
     TextCollector text = new TextCollector(limits);
     try {
       read(file, DocumentFormat.of(file, mediaType), text);
@@ -46,22 +47,26 @@ public final class TextExtractor {
       throw new UnreadableFileException(Reason.LOCKED);
     } catch (RecordFormatException e) { // POI refuses to allocate what the file asks for
       throw new UnreadableFileException(Reason.TOO_LARGE);
-    } catch (IOException | RuntimeException | StackOverflowError e) {
+    } catch (IOException
+        | XMLStreamException
+        | InvalidFormatException
+        | RuntimeException
+        | StackOverflowError e) {
       throw new UnreadableFileException(Reason.DAMAGED);
     }
     return text.finish();
   }
 
   private static void read(byte[] file, DocumentFormat format, TextCollector text)
-      throws IOException, UnreadableFileException {
+      throws IOException, XMLStreamException, InvalidFormatException, UnreadableFileException {
     switch (format) {
       case PDF -> PdfText.read(file, text);
-      case DOCX -> ZipParts.read(file, zip -> DocxText.read(zip, text));
+      case DOCX -> DocxText.read(ZipContainer.of(file), text);
       case DOC -> DocText.read(file, text);
       case RTF -> RtfText.read(file, text);
-      case ODT, ODP -> ZipParts.read(file, zip -> OpenDocumentText.read(zip, text));
+      case ODT, ODP -> OpenDocumentText.read(ZipContainer.of(file), text);
       case XLSX, XLS, ODS -> WorkbookText.read(file, text);
-      case PPTX -> ZipParts.read(file, zip -> SlidesText.readPptx(zip, text));
+      case PPTX -> SlidesText.readPptx(ZipContainer.of(file), text);
       case PPT -> SlidesText.readPpt(file, text);
       case EML -> EmailText.readEml(file, text);
       case MSG -> EmailText.readMsg(file, text);

@@ -8,7 +8,8 @@ import org.candour.document.table.TableLimits;
 import org.candour.document.table.TableReader;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.document.text.DocumentText.Feature;
-import org.candour.document.text.UnreadableFileException.Reason;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException.Reason;
 
 /** Reads the visible sheets, rows and columns of a workbook. */
 final class WorkbookText {

@@ -108,6 +108,36 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   }
 
   @Override
+  public boolean beginRead(PartnershipId partnership, String id) {
+    return sql.update(
+            "update attached_file set failed_reads = failed_reads + 1"
+                + " where partnership = ? and id = ? and failed_reads < ?",
+            partnership.value(),
+            id,
+            FileRow.MAX_FAILED_READS)
+        > 0;
+  }
+
+  @Override
+  public boolean addFailedReads(PartnershipId partnership, String id, int change) {
+    return sql.update(
+            "update attached_file set failed_reads = failed_reads + ? where partnership = ? and id = ?",
+            change,
+            partnership.value(),
+            id)
+        > 0;
+  }
+
+  @Override
+  public boolean markUnreadable(PartnershipId partnership, String id) {
+    return sql.update(
+            "update attached_file set unreadable = true where partnership = ? and id = ?",
+            partnership.value(),
+            id)
+        > 0;
+  }
+
+  @Override
   public List<FileRow> unscanned(PartnershipId partnership, int most) {
     return sql.query(
         ROWS
@@ -172,6 +202,7 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
         Optional.ofNullable(row.getBytes("sealed_key")).map(ByteString::of),
         row.getInt("pieces"),
         row.getBoolean("outside"),
-        Scan.valueOf(row.getString("scan")));
+        Scan.valueOf(row.getString("scan")),
+        row.getBoolean("unreadable") || row.getInt("failed_reads") >= FileRow.MAX_FAILED_READS);
   }
 }

@@ -35,6 +35,8 @@ import org.candour.application.command.Outcome;
 import org.candour.application.request.ListRows;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.store.files.FileRepository;
+import org.candour.document.text.SampleFiles;
+import org.candour.document.worker.ReadAttempts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.persistence.OnDatabase;
@@ -499,6 +501,38 @@ class AttachedFilesTest {
 
     new AttachmentIndexer(db.here(), db.store(), VAULT).indexUnread(10);
     assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
+  }
+
+  @Test
+  void is_kept_and_marked_if_it_exhausts_a_worker(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    byte[] content = SampleFiles.pdfThatExhaustsMemory();
+
+    FileView file = done(ground.attach("manager", ground.theCase(), sent("Notes.pdf", content)));
+    done(ground.attach("manager", ground.theCase(), note()));
+
+    assertThat(file.unreadable()).isTrue();
+    assertThat(ground.seenBy("manager"))
+        .extracting(FileView::unreadable)
+        .containsExactly(false, true);
+    assertThat(ground.content("manager", ground.theCase(), file.id())).isEqualTo(content);
+    assertThat(new StoredReadAttempts(db.store(), db.here(), file.id()).begin()).isFalse();
+    assertThat(search(ground, "manager", "oquillfeather")).containsExactly(ground.reference());
+  }
+
+  @Test
+  void is_not_read_again_after_three_attempts_that_never_ended(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    FileView file = done(ground.attach("manager", ground.theCase(), note()));
+    db.withSql(sql -> sql.update("delete from file_text where partnership = ?", db.here().value()));
+    ReadAttempts attempts = new StoredReadAttempts(db.store(), db.here(), file.id());
+    assertThat(List.of(attempts.begin(), attempts.begin(), attempts.begin())).containsOnly(true);
+
+    new AttachmentIndexer(db.here(), db.store(), VAULT).indexUnread(10);
+
+    assertThat(search(ground, "manager", "oquillfeather")).isEmpty();
+    assertThat(storedTexts(db)).as("so the job does not return to it").isNotEmpty();
+    assertThat(ground.seenBy("manager")).extracting(FileView::unreadable).containsExactly(true);
   }
 
   @Test

@@ -51,6 +51,7 @@ import org.candour.document.table.TableFile;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.domain.pathway.RetentionRules;
 import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.summary.ActionSummary;
 import org.candour.engine.summary.ActionSummary.Status;
 import org.candour.engine.summary.ReviewSummary;
@@ -84,7 +85,7 @@ class HistoryImportTest {
   }
 
   private static TableFile csv(String text) throws UnreadableTableException {
-    return ImportSource.read(text.getBytes(StandardCharsets.UTF_8));
+    return ImportSource.read(new PartnershipId("here"), text.getBytes(StandardCharsets.UTF_8));
   }
 
   private HistoryService history() {
@@ -228,7 +229,7 @@ class HistoryImportTest {
       }
       ByteArrayOutputStream file = new ByteArrayOutputStream();
       book.write(file);
-      return ImportSource.read(file.toByteArray());
+      return ImportSource.read(new PartnershipId("here"), file.toByteArray());
     }
   }
 
@@ -319,7 +320,7 @@ class HistoryImportTest {
 
     save(
         ACTIONS,
-        ImportSource.read(file.toByteArray()),
+        ImportSource.read(new PartnershipId("here"), file.toByteArray()),
         Map.of(
             new ColumnText("review", ""),
             view("RR 01/24").review().id(),

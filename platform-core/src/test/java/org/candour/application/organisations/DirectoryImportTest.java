@@ -18,6 +18,7 @@ import org.candour.application.imports.TableImport;
 import org.candour.document.table.TableFile;
 import org.candour.document.table.UnreadableTableException;
 import org.candour.domain.body.Organisation;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.OnDatabase;
 import org.candour.persistence.TestStore;
 import org.junit.jupiter.api.DisplayName;
@@ -34,7 +35,7 @@ class DirectoryImportTest {
   }
 
   private static TableFile csv(String text) throws UnreadableTableException {
-    return ImportSource.read(text.getBytes(UTF_8));
+    return ImportSource.read(new PartnershipId("here"), text.getBytes(UTF_8));
   }
 
   @Test

@@ -15,8 +15,8 @@ import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.graphics.image.LosslessFactory;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellStyle;
-import org.candour.document.inspect.InspectedText;
 import org.candour.document.inspect.TextBlock;
+import org.candour.document.inspect.TextInspector;
 import org.candour.document.inspect.TextLocation;
 import org.candour.document.inspect.UncheckedKind;
 import org.candour.domain.time.PartialDate;
@@ -52,7 +52,7 @@ class IdentifierSearchTest {
           "Millbrook Primary", IdentifierKind.SCHOOL);
 
   private static List<IdentifierMatch> search(String type, byte[] file) {
-    return InspectedText.of(type, file).blocks().stream()
+    return TextInspector.inspect(type, file).blocks().stream()
         .flatMap(block -> SEARCH.in(block).stream())
         .toList();
   }
@@ -230,6 +230,6 @@ class IdentifierSearchTest {
   }
 
   private static Set<UncheckedKind> unchecked(String type, byte[] file) {
-    return InspectedText.of(type, file).unchecked().keySet();
+    return TextInspector.inspect(type, file).unchecked().keySet();
   }
 }

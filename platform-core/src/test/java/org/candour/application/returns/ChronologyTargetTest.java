@@ -25,6 +25,7 @@ import org.candour.document.table.UnreadableTableException;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
+import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,8 @@ class ChronologyTargetTest {
 
   private static ImportPreview<Entry> preview(
       byte[] file, ChronologyTarget target, ImportChoices choices) throws UnreadableTableException {
-    ImportPreview<Entry> preview = TableImporter.preview(ImportSource.read(file), target, choices);
+    ImportPreview<Entry> preview =
+        TableImporter.preview(ImportSource.read(new PartnershipId("here"), file), target, choices);
     assertThat(preview.taken().size() + preview.leftOut().size()).isEqualTo(preview.rowsRead());
     assertThat(preview.leftOut()).noneMatch(row -> row.message().isBlank());
     return preview;
@@ -273,7 +275,7 @@ class ChronologyTargetTest {
                 + row.formatted("Date", "Event")
                 + row.formatted("1/1/26", "Seen at home. ".repeat(30)).repeat(2_000)
                 + "</sheetData>");
-    ImportSource.read(book); // loads the library's classes
+    ImportSource.read(new PartnershipId("here"), book); // loads the library's classes
     long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
 
     assertThat(preview(book, EMPTY, ImportChoices.NONE).taken()).hasSize(2_000);

@@ -14,6 +14,7 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.candour.document.drawing.Drawing;
 import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Part;
+import org.candour.document.worker.FileContent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -109,8 +110,7 @@ class AccessiblePdfTest {
   }
 
   private static Part attached(String name, String type, byte[] file) {
-    return new Part(
-        "Files", name, "", new Body.Attached(type, file.length, out -> out.write(file)), 0);
+    return new Part("Files", name, "", new Body.Attached(type, FileContent.of(file)), 0);
   }
 
   private static byte[] pack(String name, Part... parts) throws IOException {

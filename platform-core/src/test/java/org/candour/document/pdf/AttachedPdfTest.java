@@ -155,4 +155,15 @@ class AttachedPdfTest {
           .contains(UnprintableReason.INTERACTIVE);
     }
   }
+
+  @Test
+  void a_file_that_exhausts_a_worker_is_listed_and_the_next_is_printed() throws IOException {
+    PrintedFile pack =
+        PrintedFile.of(
+            PrintedFile.attached(SampleFiles.pdfThatExhaustsMemory()),
+            PrintedFile.attached(SampleFiles.pdf(SampleFiles.line("School notes", 700))));
+
+    assertThat(pack.place().unfit()).contains(Booklet.UnprintableReason.LARGE);
+    assertThat(pack.text(pack.places.get(1))).contains("School notes");
+  }
 }

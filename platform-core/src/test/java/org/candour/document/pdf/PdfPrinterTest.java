@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.cos.COSName;
-import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
@@ -38,6 +37,7 @@ import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Part;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.worker.FileContent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -117,8 +117,7 @@ class PdfPrinterTest {
   }
 
   private static Part attached(String name, String type, byte[] file) {
-    return new Part(
-        "Files", name, "", new Body.Attached(type, file.length, out -> out.write(file)), 0);
+    return new Part("Files", name, "", new Body.Attached(type, FileContent.of(file)), 0);
   }
 
   private static final Passage ANSWER =
@@ -271,7 +270,7 @@ class PdfPrinterTest {
 
   @Test
   void a_certificate_encrypted_file_counts_as_locked() throws IOException {
-    assertTrue(PdfLockDetector.isLocked(new RandomAccessReadBuffer(FOR_A_CERTIFICATE)));
+    assertTrue(PdfLockDetector.isLocked(FOR_A_CERTIFICATE));
     Made made = print(of(0, attached("Letter.pdf", "application/pdf", FOR_A_CERTIFICATE)));
     assertEquals(Optional.of(UnprintableReason.LOCKED), made.places().get(0).unfit());
   }

@@ -17,6 +17,7 @@ import org.candour.document.convert.OfficeConverter;
 import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Part;
 import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.worker.FileContent;
 
 /** A printed booklet, with ways to look into it. */
 final class PrintedFile {
@@ -31,7 +32,7 @@ final class PrintedFile {
   }
 
   static Part attached(String name, String type, byte[] file) {
-    return new Part("", name, "", new Body.Attached(type, file.length, out -> out.write(file)), 0);
+    return new Part("", name, "", new Body.Attached(type, FileContent.of(file)), 0);
   }
 
   static Part attached(byte[] file) {

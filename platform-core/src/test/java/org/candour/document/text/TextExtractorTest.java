@@ -14,7 +14,8 @@ import org.apache.poi.hslf.usermodel.HSLFSlideShow;
 import org.apache.poi.xslf.usermodel.XMLSlideShow;
 import org.candour.document.text.DocumentText.Feature;
 import org.candour.document.text.TextExtractor.Limits;
-import org.candour.document.text.UnreadableFileException.Reason;
+import org.candour.document.worker.UnreadableFileException;
+import org.candour.document.worker.UnreadableFileException.Reason;
 import org.junit.jupiter.api.Test;
 
 class TextExtractorTest {

@@ -1,5 +1,6 @@
 package org.candour.config.cleanup;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
@@ -10,6 +11,8 @@ import org.candour.config.error.NonTextFormat;
 import org.candour.document.office.OfficeFile;
 import org.candour.document.office.OfficeFormat;
 import org.candour.document.office.OfficeInspector;
+import org.candour.document.upload.UploadReader;
+import org.candour.document.worker.FileContent;
 
 /** Detects a file that is not plain text from its magic bytes, regardless of its name. */
 final class NonTextFormatDetector {
@@ -40,11 +43,11 @@ final class NonTextFormatDetector {
   static Optional<NonTextFormat> detect(byte[] saved) {
     int length = Math.min(saved.length, SNIFF_LENGTH);
     String begins = latin(saved, length).replace("\0", "");
-    Optional<OfficeFile> office = OfficeInspector.inspect(saved);
-    if (office.isPresent()) {
+    if (OfficeInspector.isContainer(saved)) {
+      OfficeFile office = identify(saved);
       return Optional.of(
-          office.get().protection() == OfficeFile.Protection.NONE
-              ? officeFormat(office.get().format(), begins)
+          office.protection() == OfficeFile.Protection.NONE
+              ? officeFormat(office.format(), begins)
               : NonTextFormat.LOCKED);
     }
     return FileKind.of(saved, length, "")
@@ -54,6 +57,14 @@ final class NonTextFormatDetector {
                 ARCHIVE.matcher(begins).find()
                     ? Optional.of(NonTextFormat.ZIP)
                     : detectTextFormat(begins));
+  }
+
+  private static OfficeFile identify(byte[] container) {
+    try {
+      return UploadReader.UNOWNED.identify(FileContent.of(container));
+    } catch (IOException busy) {
+      return OfficeFile.plain(OfficeFormat.DAMAGED); // the names of its parts will do
+    }
   }
 
   private static Optional<NonTextFormat> fromFileKind(FileKind kind, String begins) {

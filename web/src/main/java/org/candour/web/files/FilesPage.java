@@ -131,7 +131,7 @@ public record FilesPage(
         file.place(),
         erased ? "Erased file" : file.name(),
         file.state() == FileView.State.OPENS ? layout.address() + Urls.of(file.id()) : "",
-        state(file.state()),
+        state(file),
         erased ? "" : file.size(),
         new AttachmentTargetOptions(view, "").describe(file),
         AttachmentTargetOptions.value(file),
@@ -144,9 +144,13 @@ public record FilesPage(
         file.earlier().stream().map(earlier -> line(earlier, view, layout)).toList());
   }
 
-  private static String state(FileView.State state) {
-    return switch (state) {
-      case OPENS -> "";
+  private static String state(FileView file) {
+    return switch (file.state()) {
+      case OPENS ->
+          file.unreadable()
+              ? "Candour could not read this file, so search and packs may leave it out. You can still download it."
+                  + " If it opens, save it again as a PDF and replace it."
+              : "";
       case BEING_CHECKED -> "This file is being checked for viruses. Try again in a few minutes.";
       case HARMFUL -> "This file cannot be opened because it contains a virus.";
       case ERASED -> "The file has been erased. The history still shows that it was attached.";

@@ -65,7 +65,7 @@ public record ImportFlow(
       if (upload.tooLarge()) {
         throw ImportSource.tooLarge();
       }
-      TableFile file = ImportSource.read(upload.content().array());
+      TableFile file = ImportSource.read(importer.user().partnership(), upload.content().array());
       return respond(
           ImportPage.preview(
               wording, upload.name(), file, importer.preview(file, ImportChoices.NONE), List.of()));

@@ -38,6 +38,7 @@ class FilesPageTest {
         "Ann <b>",
         Instant.parse("2026-01-14T09:15:00Z"),
         state,
+        false,
         List.of(before));
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
 import org.candour.application.imports.ImportChoices;
 import org.candour.application.imports.ImportPreview;
 import org.candour.application.imports.ImportResult;
@@ -18,6 +19,8 @@ import org.candour.application.imports.TableImporter;
 import org.candour.application.returns.ChronologyTarget;
 import org.candour.document.table.TableFile;
 import org.candour.domain.form.Chronology;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
 import org.candour.web.CasePageFixture;
 import org.candour.web.TestPageRenderer;
@@ -42,6 +45,11 @@ class ImportFlowTest {
 
   /** Previews for real, and saves nowhere. */
   private static final class UnsavedImport implements TableImport {
+    @Override
+    public TenantUser user() {
+      return new TenantUser(new PartnershipId("here"), new PersonId("manager"));
+    }
+
     @Override
     public ImportPreview<?> preview(TableFile file, ImportChoices choices) {
       return TableImporter.preview(file, TARGET, choices);

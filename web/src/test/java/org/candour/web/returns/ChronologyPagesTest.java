@@ -26,6 +26,7 @@ import org.candour.domain.form.Chronology;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.web.CasePageFixture;
@@ -140,7 +141,7 @@ class ChronologyPagesTest {
 
     ImportPreview<ChronologyTarget.Entry> preview =
         TableImporter.preview(
-            ImportSource.read(file.toByteArray()),
+            ImportSource.read(new PartnershipId("here"), file.toByteArray()),
             new ChronologyTarget(ASKED, List.of(), LocalDate.of(2026, 12, 24)),
             ImportChoices.NONE);
 

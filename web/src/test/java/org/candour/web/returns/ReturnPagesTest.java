@@ -363,6 +363,7 @@ class ReturnPagesTest {
         "Sam Field",
         CasePageFixture.NOW,
         FileView.State.OPENS,
+        false,
         List.of());
   }
 

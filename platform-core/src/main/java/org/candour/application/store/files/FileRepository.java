@@ -40,6 +40,14 @@ public interface FileRepository {
   /** Records the result of a virus scan. */
   boolean recordScan(PartnershipId partnership, String id, FileRow.Scan scan);
 
+  /** Counts an attempt to read a file as failed. Returns false if it has had all its attempts. */
+  boolean beginRead(PartnershipId partnership, String id);
+
+  /** Changes the number of failed attempts to read a file. */
+  boolean addFailedReads(PartnershipId partnership, String id, int change);
+
+  boolean markUnreadable(PartnershipId partnership, String id);
+
   /** Returns attached files awaiting a virus scan, oldest first. */
   List<FileRow> unscanned(PartnershipId partnership, int most);
 

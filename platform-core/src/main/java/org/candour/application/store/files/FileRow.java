@@ -9,6 +9,7 @@ import org.candour.proof.ByteString;
  * @param place the sequence number of that entry; empty until the file is attached
  * @param key the file's own key, encrypted with the partnership's key; empty after erasure
  * @param outside whether its chunks are in a store outside the database
+ * @param unreadable whether the service could not read its text
  */
 public record FileRow(
     String id,
@@ -16,7 +17,10 @@ public record FileRow(
     Optional<ByteString> key,
     int chunkCount,
     boolean outside,
-    Scan scan) {
+    Scan scan,
+    boolean unreadable) {
+  /** After this many failed attempts, a file is not read again. */
+  public static final int MAX_FAILED_READS = 3;
 
   /** The virus scan status. */
   public enum Scan {

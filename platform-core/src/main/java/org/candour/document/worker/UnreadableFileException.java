@@ -1,4 +1,4 @@
-package org.candour.document.text;
+package org.candour.document.worker;
 
 /** Thrown when a file cannot be read. It has no cause, because a parser's message may quote it. */
 public final class UnreadableFileException extends Exception {
@@ -9,7 +9,11 @@ public final class UnreadableFileException extends Exception {
     UNSUPPORTED,
     LOCKED,
     DAMAGED,
-    TOO_LARGE
+    TOO_LARGE,
+    /** The worker reached its time limit, or ended without an answer. */
+    STOPPED,
+    /** Earlier attempts failed, so no other is made. */
+    GIVEN_UP
   }
 
   private final Reason reason;
