@@ -20,6 +20,7 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.candour.document.pdf.Booklet.UnprintableReason;
 import org.candour.document.text.SampleFiles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -157,6 +158,7 @@ class AttachedPdfTest {
   }
 
   @Test
+  @Tag("long")
   void a_file_that_exhausts_a_worker_is_listed_and_the_next_is_printed() throws IOException {
     PrintedFile pack =
         PrintedFile.of(

@@ -10,7 +10,6 @@ import java.awt.Rectangle;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -18,7 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
-import java.util.zip.DeflaterOutputStream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.poi.poifs.filesystem.DirectoryEntry;
@@ -79,19 +78,21 @@ public final class SampleFiles {
     return pdf(content, "", "", "");
   }
 
-  /** A PDF of a few kilobytes whose font has a map that inflates to a gigabyte. */
-  public static byte[] pdfThatExhaustsMemory() throws IOException {
-    ByteArrayOutputStream map = new ByteArrayOutputStream();
-    try (OutputStream runs = new DeflaterOutputStream(map)) {
-      runs.write("\u0081 ".repeat(8 << 20).getBytes(ISO_8859_1)); // each is 128 spaces
-    }
+  /** A PDF of one megabyte whose font has a map that inflates to a gigabyte. */
+  public static byte[] pdfThatExhaustsMemory() {
+    Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
+    deflater.setInput(new byte[1 << 20]);
+    byte[] block = new byte[1 << 12];
+    int length = deflater.deflate(block, 0, block.length, Deflater.FULL_FLUSH);
+    deflater.end();
+    String map = "x\u009c" + new String(block, 0, length, ISO_8859_1).repeat(1 << 10);
     return pdf(
         "/G gs BT (Notes) Tj ET",
         "",
         "/ExtGState << /G << /Font [6 0 R 12] >> >>",
         "",
         "<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /ToUnicode 7 0 R >>",
-        stream("/Filter [/FlateDecode /RunLengthDecode]", map.toString(ISO_8859_1)));
+        stream("/Filter /FlateDecode", map));
   }
 
   public static String stream(String entries, String content) {
