@@ -5,14 +5,18 @@ import static org.candour.application.family.Families.details;
 import static org.candour.engine.PeopleFixtures.CLERK;
 import static org.candour.engine.PeopleFixtures.MANAGER;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.access.VisibleCase;
 import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,7 +97,61 @@ class FamilyRulesTest {
 
     assertThat(asked.family().relatives()).hasSize(1);
     assertThat(asked.family().relatives().get(0).details())
-        .containsOnlyKeys("name", "relationship", "born", "address");
+        .containsOnlyKeys("name", "relationship", "born");
     assertThat(asked.journal()).noneMatch(entry -> entry.what() instanceof FamilyEvent);
+  }
+
+  private static JournalEvent changed(String member, String details) {
+    return new FamilyEvent.FamilyMemberChanged(member, details(details));
+  }
+
+  private static List<String> addresses(PersonId reader, CaseScenario scenario) {
+    return seenBy(reader, scenario).family().members().stream()
+        .flatMap(member -> member.address().stream())
+        .toList();
+  }
+
+  @Test
+  void an_agency_does_not_see_an_address_with_a_warning_whoever_lives_there() {
+    CaseScenario asked =
+        WITH_MOTHER
+            .by(MANAGER)
+            .does(
+                added(2, "name=Bo Reed;address=1 High Street, Ashmere"),
+                added(3, "name=Cy Reed;address=2 Mill Lane;household=yes"),
+                changed("subject", "address=Mill Lane"))
+            .asked();
+    CaseScenario warned =
+        asked
+            .by(MANAGER)
+            .does(
+                new ContactEvent.ContactDetailsRecorded(
+                    "relative-3", Map.of("safety-warning", new Value.Text("In hiding"))));
+
+    assertThat(addresses(CLERK, asked)).containsExactly("Mill Lane", "2 Mill Lane");
+    assertThat(addresses(CLERK, warned)).isEmpty();
+    assertThat(addresses(MANAGER, warned)).hasSize(4);
+  }
+
+  @Test
+  void an_agency_that_has_answered_sees_only_corrections_to_names_and_birth_dates() {
+    CaseScenario asked =
+        CaseScenario.referred()
+            .by(MANAGER)
+            .does(added(1, "name=An Reed;born=1990;address=1 High Street"))
+            .asked();
+    JournalEvent change =
+        changed("relative-1", "name=Ann Reed;born=1991;also-known-as=Ann Vale;address=2 Mill Lane");
+    CaseScenario answered =
+        asked
+            .by(CLERK)
+            .does(CaseScenario.returns("icb"))
+            .by(MANAGER)
+            .does(change, added(2, "name=Bo Reed"));
+
+    assertThat(addresses(CLERK, asked.by(MANAGER).does(change))).containsExactly("2 Mill Lane");
+    assertThat(seenBy(CLERK, answered).family().relatives())
+        .extracting(FamilyMember::details)
+        .containsExactly(details("name=Ann Reed;born=1991;address=1 High Street"));
   }
 }

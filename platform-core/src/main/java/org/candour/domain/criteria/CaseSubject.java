@@ -41,6 +41,11 @@ public record CaseSubject(List<String> names, Optional<String> born) {
         || IDENTIFIER.matcher(fact).matches();
   }
 
+  /** Whether this fact says where the person lives. */
+  public static boolean isAddress(String fact) {
+    return (fact.endsWith("address") || fact.endsWith("postcode")) && identifies(fact);
+  }
+
   /** Returns a subject with no known name. */
   public static CaseSubject unknown() {
     return new CaseSubject(List.of(), Optional.empty());

@@ -108,7 +108,10 @@ record AssessmentFilter(
     values.keySet().removeIf(id -> !CaseSubject.identifies(id) && !needed.contains(id));
     return new CaseJournalIndex(assessment.knownAt(), caseFile.withJournal(visible))
         .facts()
-        .with(values);
+        .with(
+            reader.handlesContacts()
+                ? values
+                : new FamilyForAgency(caseFile, reader).limitAddress(values));
   }
 
   private Set<String> factsNeeded(ReviewStatus review) {

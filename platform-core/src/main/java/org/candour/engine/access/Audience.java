@@ -14,7 +14,7 @@ public enum Audience {
   REFERRAL,
   /**
    * Full readers of any review, and the referring agency for what it gave in the referral. An
-   * agency that is asked sees the current names, dates of birth and addresses, but not the entries.
+   * agency that is asked sees what {@link FamilyForAgency} allows, but not the entries.
    */
   FAMILY,
   /**

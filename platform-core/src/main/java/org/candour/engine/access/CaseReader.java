@@ -1,6 +1,7 @@
 package org.candour.engine.access;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.stream.Stream;
 import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
@@ -156,6 +158,38 @@ final class CaseReader {
                 review.steps().stream()
                     .filter(step -> step.step().owner() instanceof Owner.ByAgency)
                     .anyMatch(step -> hasTask(review, step)));
+  }
+
+  /** The place of their agency's last return. Empty if it has sent none, or owes another. */
+  Optional<Long> answeredAt() {
+    Set<ReviewStepKey> returns = new HashSet<>();
+    for (ReviewStatus review : assessment.reviews()) {
+      for (StepStatus step : review.steps()) {
+        if (step.step() instanceof Step.Obligation duty
+            && duty.owner() instanceof Owner.ByAgency
+            && review.type().asksForReturn(duty)) {
+          if (owesReturn(review, step)) {
+            return Optional.empty();
+          }
+          returns.add(new ReviewStepKey(review.review(), duty.id()));
+        }
+      }
+    }
+    return caseFile.journal().stream()
+        .filter(JournalEntry::effective)
+        .filter(
+            entry ->
+                entry.what() instanceof ProgressEvent.StepDone done
+                    && done.agency().filter(this::represents).isPresent()
+                    && returns.contains(new ReviewStepKey(done.review(), done.step())))
+        .map(JournalEntry::place)
+        .max(Long::compare);
+  }
+
+  private boolean owesReturn(ReviewStatus review, StepStatus step) {
+    return step.state() == StepStatus.State.OPEN
+        && agencies(review).askedFor(step).stream()
+            .anyMatch(agency -> represents(agency) && !step.byAgency().containsKey(agency));
   }
 
   boolean hasTask(ReviewStepKey task) {

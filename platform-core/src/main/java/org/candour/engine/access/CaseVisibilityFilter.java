@@ -1,6 +1,5 @@
 package org.candour.engine.access;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -121,13 +120,12 @@ public record CaseVisibilityFilter(
         family(reader, assessment));
   }
 
-  /** An agency is given the present family only, so it cannot see a person added by mistake. */
   private Family family(CaseReader reader, Assessment assessment) {
     if (reader.reads(ReviewType.OF_CASE) || reader.handlesContacts()) {
       return Family.of(caseFile.journal(), assessment.knownAt());
     }
     return reader.isAskedForReturn()
-        ? Family.of(caseFile.journal(), Instant.MAX).identifyingDetails()
+        ? new FamilyForAgency(caseFile, reader).family()
         : Family.unknown();
   }
 
