@@ -12223,6 +12223,7 @@ components:
         title: { type: string, maxLength: 200 }
         summary: { type: string, maxLength: 20000 }
         reviewer: { type: string, maxLength: 200 }
+        otherNames: { type: string, maxLength: 200, description: "Further names and nicknames to search for, separated by commas. They are not published." }
         editionNote: { type: string, maxLength: 200, description: "What has changed. Required for a corrected edition, and shown to the public." }
         themes: { type: array, maxItems: 10, items: { type: string }, description: "The ids of the themes that readers can filter by." }
     SubmitRelease:
@@ -12343,6 +12344,7 @@ components:
         draft: { $ref: "#/components/schemas/ReleaseContent" }
         problems: { type: array, items: { type: string } }
         search: { type: array, items: { $ref: "#/components/schemas/ReleaseSearchPart" } }
+        searchedFor: { type: array, items: { $ref: "#/components/schemas/SearchedDetails" } }
         checkers: { type: array, items: { $ref: "#/components/schemas/ReleaseChecker" } }
         awaiting: { type: string, description: "The person who has to act next." }
         published: { $ref: "#/components/schemas/PublicRelease" }
@@ -12390,6 +12392,14 @@ components:
       additionalProperties: false
       properties:
         search: { type: array, items: { $ref: "#/components/schemas/ReleaseSearchPart" } }
+    SearchedDetails:
+      type: object
+      description: The details of one kind that the search looked for, as far as the caller may see them.
+      required: [kind, details]
+      additionalProperties: false
+      properties:
+        kind: { type: string, enum: [name, similar-name, birth-date, death-date, address, school, reference] }
+        details: { type: array, items: { type: string } }
     ReleaseSearchPart:
       type: object
       description: What the search found in one file or in the public page's text. At most 100 matches are listed.

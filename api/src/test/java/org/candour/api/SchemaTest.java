@@ -430,6 +430,7 @@ class SchemaTest {
           Map.entry("ReleaseContent", PublicationResponse.ContentResponse.class),
           Map.entry("MeetingSearch", MeetingSearchResource.MeetingSearchResponse.class),
           Map.entry("ReleaseSearchPart", PublicationResponse.SearchResponse.class),
+          Map.entry("SearchedDetails", PublicationResponse.SoughtResponse.class),
           Map.entry("ReleaseMatch", PublicationResponse.MatchResponse.class),
           Map.entry("ReleaseChecker", PublicationResponse.CheckerResponse.class),
           Map.entry("PublicRelease", PublicReleaseResponse.class),

@@ -48,7 +48,8 @@ public record PublicationCommandParser(
         json.narrative("summary"),
         json.optionalText("reviewer").orElse(""),
         json.optionalText("editionNote").orElse(""),
-        List.copyOf(json.texts("themes")));
+        List.copyOf(json.texts("themes")),
+        json.optionalText("otherNames").orElse(""));
   }
 
   private PublicationCommand submit() {

@@ -35,6 +35,7 @@ public record PublicationResponse(
       Optional<ContentResponse> draft,
       List<String> problems,
       Optional<List<SearchResponse>> search,
+      Optional<List<SoughtResponse>> searchedFor,
       List<CheckerResponse> checkers,
       Optional<String> awaiting,
       Optional<PublicReleaseResponse> published,
@@ -79,6 +80,13 @@ public record PublicationResponse(
                           draft.themes())),
           release.problems().stream().map(Reason::says).toList(),
           release.search().map(search -> search.parts().stream().map(SearchResponse::of).toList()),
+          release
+              .search()
+              .map(
+                  search ->
+                      search.searchedFor().stream()
+                          .map(sought -> new SoughtResponse(sought.kind(), sought.details()))
+                          .toList()),
           release.checkers().stream()
               .map(
                   person ->
@@ -116,6 +124,9 @@ public record PublicationResponse(
       String reviewer,
       String editionNote,
       List<String> themes) {}
+
+  /** The details of one kind that were searched for. */
+  public record SoughtResponse(IdentifierKind kind, List<String> details) {}
 
   /** What the search found in one file, or in the public page's text. */
   public record SearchResponse(

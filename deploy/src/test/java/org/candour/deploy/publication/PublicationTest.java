@@ -22,6 +22,7 @@ import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.publication.IdentifierMatch;
+import org.candour.application.publication.ReleaseSearch;
 import org.candour.application.retention.RetainedRecordId;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.deploy.admin.InstallationFixture;
@@ -195,6 +196,31 @@ class PublicationTest {
 
     assertThat(refusal(review.publish(false, "https://www.example.org/a")))
         .contains("now finds more");
+  }
+
+  @Test
+  void a_nickname_can_be_added_to_the_search_which_lists_what_it_looked_for() {
+    long report = review.signedOff("Her friends called her Neenee.", "whole");
+    done(
+        review.execute(
+            "mo",
+            new PublicationCommand.PrepareRelease(
+                REVIEW,
+                STEP,
+                Optional.empty(),
+                List.of(report),
+                "A",
+                "B",
+                "Ruth Vale",
+                "",
+                List.of(),
+                "Neenee, Dai Pugh")));
+
+    ReleaseSearch search = review.release().search().orElseThrow();
+    assertThat(search.matches()).isEqualTo(1);
+    assertThat(search.searchedFor())
+        .flatMap(ReleaseSearch.Sought::details)
+        .contains("Dai Pugh", "Neenee", "Nia Alder", "10 June 2019", "Millbrook Primary School");
   }
 
   @Test

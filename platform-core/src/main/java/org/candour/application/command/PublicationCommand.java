@@ -20,6 +20,7 @@ public sealed interface PublicationCommand extends Command {
    * Chooses the content of the next edition. An empty text is left out.
    *
    * @param files the sequence numbers of the entries that attached its files
+   * @param otherNames further names and nicknames to search for
    */
   @Stored("PrepareRelease")
   @CommandLabel("Prepare a publication")
@@ -32,10 +33,12 @@ public sealed interface PublicationCommand extends Command {
       String summary,
       String reviewer,
       String editionNote,
-      List<String> themes)
+      List<String> themes,
+      String otherNames)
       implements PublicationCommand {
     public PrepareRelease {
       themes = Objects.requireNonNullElse(themes, List.of());
+      otherNames = Objects.requireNonNullElse(otherNames, "");
     }
 
     /** Chooses content that has no themes. */
@@ -48,7 +51,7 @@ public sealed interface PublicationCommand extends Command {
         String summary,
         String reviewer,
         String editionNote) {
-      this(review, step, answer, files, title, summary, reviewer, editionNote, List.of());
+      this(review, step, answer, files, title, summary, reviewer, editionNote, List.of(), "");
     }
   }
 

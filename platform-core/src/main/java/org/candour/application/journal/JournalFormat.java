@@ -127,7 +127,7 @@ public final class JournalFormat {
             .addMixIn(PersonId.class, PersonIdMixin.class)
             .addMixIn(Sitting.class, SittingMixin.class)
             .addMixIn(PublicationEvent.ReleasePrepared.class, ThemesMixin.class)
-            .addMixIn(PublicationCommand.PrepareRelease.class, ThemesMixin.class)
+            .addMixIn(PublicationCommand.PrepareRelease.class, PrepareReleaseMixin.class)
             .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
             .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
             .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
@@ -218,6 +218,12 @@ public final class JournalFormat {
   interface ThemesMixin {
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
     List<String> themes();
+  }
+
+  /** Also omits empty names, for the same reason. */
+  interface PrepareReleaseMixin extends ThemesMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    String otherNames();
   }
 
   /** Omits an absent document, to match entries written before the field existed. */

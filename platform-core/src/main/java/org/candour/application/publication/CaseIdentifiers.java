@@ -1,8 +1,10 @@
 package org.candour.application.publication;
 
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -17,7 +19,8 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.time.PartialDate;
-import org.candour.engine.family.FamilyFields;
+import org.candour.engine.contacts.SignificantDate;
+import org.candour.engine.family.Family;
 
 /**
  * The details in a case that must not be published unnoticed. They come from the whole journal, so
@@ -39,6 +42,7 @@ record CaseIdentifiers(
       Pattern.compile(
           "(?=.*\\bnames?\\b).*\\b(mother|father|parent|carer|victim|perpetrator)s?\\b.*");
 
+  private static final Pattern DEATH = Pattern.compile(".*\\b(died|death)\\b.*");
   private static final Pattern ADDRESS = Pattern.compile("(?!web-|email-).*(address|postcode)");
 
   private static final Pattern SCHOOL_QUESTION =
@@ -83,7 +87,63 @@ record CaseIdentifiers(
           .filter(agency -> agency.isOrganisation() || SCHOOL_IN_TEXT.matcher(agency.name()).find())
           .forEach(agency -> found.schools.add(agency.name().replaceFirst(" \\(.*\\)$", "")));
     }
+    found.deaths.addAll(fatalIncidents(journal));
     return found;
+  }
+
+  /** Most frameworks ask for one date, of the death or incident. */
+  private static List<PartialDate> fatalIncidents(List<JournalEntry> journal) {
+    List<Map.Entry<String, Value>> facts =
+        journal.stream().flatMap(entry -> entry.what().answers().entrySet().stream()).toList();
+    boolean died =
+        facts.stream().anyMatch(fact -> Family.saysDied(fact.getKey(), fact.getValue().open()));
+    return facts.stream()
+        .filter(fact -> died && SignificantDate.INCIDENT_FACTS.contains(fact.getKey()))
+        .flatMap(fact -> fact.getValue().open().knownDay().stream())
+        .filter(PartialDate::whole)
+        .toList();
+  }
+
+  /** Returns a copy that also has the names that a user typed, separated by commas or lines. */
+  CaseIdentifiers withNames(String typed) {
+    CaseIdentifiers all = none();
+    all.addAll(this);
+    Arrays.stream(typed.split("[;,\\n]", -1))
+        .map(String::strip)
+        .filter(name -> !name.isEmpty())
+        .forEach(all.names::add);
+    return all;
+  }
+
+  /** Lists the details for a user, by kind. */
+  List<ReleaseSearch.Sought> listed() {
+    return Stream.of(
+            listed(IdentifierKind.NAME, names.stream()),
+            listed(IdentifierKind.BIRTH_DATE, searchable(births)),
+            listed(IdentifierKind.DEATH_DATE, searchable(deaths)),
+            listed(IdentifierKind.ADDRESS, addresses.stream()),
+            listed(
+                IdentifierKind.SCHOOL,
+                schools.stream().filter(school -> !PlacePhrases.ofSchool(school).isEmpty())),
+            listed(IdentifierKind.REFERENCE, references.stream()))
+        .filter(sought -> !sought.details().isEmpty())
+        .toList();
+  }
+
+  private static ReleaseSearch.Sought listed(IdentifierKind kind, Stream<String> details) {
+    return new ReleaseSearch.Sought(
+        kind, details.filter(detail -> !detail.isBlank()).sorted().toList());
+  }
+
+  private static Stream<String> searchable(Set<PartialDate> days) {
+    return days.stream()
+        .filter(day -> DatePatterns.of(day).isPresent())
+        .map(
+            day ->
+                day.first()
+                    .format(
+                        DateTimeFormatter.ofPattern(
+                            day.whole() ? "d MMMM uuuu" : "MMMM uuuu", Locale.UK)));
   }
 
   /** Adds the identifiers of another case. */
@@ -120,7 +180,7 @@ record CaseIdentifiers(
       if (aboutFamily) {
         addText(id, text.text().strip());
       }
-    } else if (id.equals(FamilyFields.DIED_ON)) {
+    } else if (DEATH.matcher(id).matches()) {
       value.knownDay().filter(PartialDate::whole).ifPresent(deaths::add);
     } else if (aboutFamily && CaseSubject.identifies(id)) {
       value.knownDay().ifPresent(births::add);

@@ -62,7 +62,10 @@ final class DatePatterns {
             named + OPTIONAL_SEPARATOR + year,
             // A birthday, unless another year shows that it is the date of something else.
             named + "(?!" + OPTIONAL_SEPARATOR + "\\d{4}|[-/]\\d\\d)")
-        + ")(?!\\d)";
+        // A footnote number may follow a whole year.
+        + ")(?:(?!\\d)|(?<=\\D"
+        + date.getYear()
+        + "))";
   }
 
   private static String monthOfBirth(LocalDate date) {

@@ -1,13 +1,17 @@
 package org.candour.application.publication;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.candour.application.subjectaccess.PersonName;
@@ -22,16 +26,16 @@ final class IdentifierSearch {
   private static final int CONTEXT = 40;
   private static final int SHORTEST_MISSPELT = 6;
   private static final Pattern CAPITALISED = Pattern.compile("\\p{Lu}\\p{L}{4,40}");
-  private static final Pattern NUMBER_NEARBY =
-      Pattern.compile("(?is).*(\\d\\w{0,2}( of)? may|may \\d).*");
+  private static final int SHORTEST_PART_IN_ADDRESS = 5;
+  private static final int SHORTEST_NAME_IN_WORD = 7;
 
-  /** Names that are also everyday words. Alone, they count only with a capital letter. */
-  private static final Set<String> EVERYDAY_WORDS =
-      Set.of(
-          ("will may mark hope grace faith joy rose page green brown white black young long little"
-                  + " day ward hall wood bell cook king price case lane bill frank miles summer"
-                  + " best good strong short close house field home read love he do an so")
-              .split(" "));
+  /** What makes a string a web address, an email address, a hashtag or a file name. */
+  private static final Pattern ADDRESS_SIGN = Pattern.compile("[@#_]|\\w\\.[a-z]{2}");
+
+  private static final Pattern UNBROKEN = Pattern.compile("\\S{7,}");
+
+  /** The pairs that fonts draw as one glyph, for which a PDF may store any other character. */
+  private static final Pattern LIGATURE = Pattern.compile("(?<=.)(?:tti|ff[il]|t[itf]|f[filt])");
 
   /** What is entered in place of a name, or beside one. */
   private static final Set<String> NOT_NAMES =
@@ -41,8 +45,9 @@ final class IdentifierSearch {
               .split(" "));
 
   private final Map<List<String>, IdentifierKind> phrases = new LinkedHashMap<>();
+  private final Set<String> joinedNames = new LinkedHashSet<>();
   private final Set<String> nameParts = new LinkedHashSet<>();
-  private final Map<Pattern, IdentifierKind> dates = new LinkedHashMap<>();
+  private final Map<Pattern, IdentifierKind> patterns = new LinkedHashMap<>();
 
   private record Hit(int start, int end, IdentifierKind kind) {}
 
@@ -63,7 +68,7 @@ final class IdentifierSearch {
   }
 
   private void addDate(PartialDate day, IdentifierKind kind) {
-    DatePatterns.of(day).ifPresent(pattern -> dates.put(pattern, kind));
+    DatePatterns.of(day).ifPresent(pattern -> patterns.put(pattern, kind));
   }
 
   private void addName(String name) {
@@ -72,15 +77,29 @@ final class IdentifierSearch {
             .filter(part -> !NOT_NAMES.contains(part) && !part.matches("\\d+"))
             .toList();
     nameParts.addAll(parts);
+    parts.forEach(this::addWithLigatures);
     if (parts.size() > 1) {
       String first = parts.get(0);
       String last = parts.get(parts.size() - 1);
       // Also as in email addresses and file names: "samreed", "reedsam", "sreed".
       Stream.of(parts, List.of(first, last), List.of(last, first))
           .forEach(phrase -> phrases.put(phrase, IdentifierKind.NAME));
+      Stream.of(String.join("", parts), first + last, last + first)
+          .filter(joined -> joined.length() >= SHORTEST_NAME_IN_WORD)
+          .forEach(joinedNames::add);
       if (last.length() > 3) {
         nameParts.add(first.charAt(0) + last);
       }
+    }
+  }
+
+  private void addWithLigatures(String part) {
+    Matcher pairs = LIGATURE.matcher(part);
+    if (part.length() > 3 && pairs.find()) {
+      String letters = pairs.replaceAll("(?-i:[^a-z .,])");
+      patterns.put(
+          Pattern.compile("(?<!\\p{L})(?=\\p{Lu}\\P{Lu})(?i:" + letters + ")(?!\\p{L})"),
+          IdentifierKind.NAME);
     }
   }
 
@@ -89,7 +108,9 @@ final class IdentifierSearch {
     List<IdentifierMatch> matches = new ArrayList<>();
     String text = block.text();
     int reached = 0;
-    for (Hit hit : hits(text)) {
+    ApparentText apparent = new ApparentText(text);
+    for (Hit seen : hits(apparent.text())) {
+      Hit hit = new Hit(apparent.origin(seen.start()), apparent.origin(seen.end()), seen.kind());
       Optional<TextLocation> location = block.locationOf(hit.start(), hit.end());
       if (hit.start() >= reached && location.isPresent()) {
         reached = hit.end();
@@ -114,10 +135,10 @@ final class IdentifierSearch {
             words.findPhrase(phrase).forEach(at -> hits.add(new Hit(at.start(), at.end(), kind))));
     for (String part : nameParts) {
       words.findWord(part).stream()
-          .filter(at -> !isEverydayUse(part, text, at))
+          .filter(at -> !EverydayWords.isUse(part, text, at))
           .forEach(at -> hits.add(new Hit(at.start(), at.end(), IdentifierKind.NAME)));
     }
-    dates.forEach(
+    patterns.forEach(
         (pattern, kind) ->
             pattern
                 .matcher(text)
@@ -126,8 +147,17 @@ final class IdentifierSearch {
     CAPITALISED
         .matcher(text)
         .results()
+        .filter(word -> !EverydayWords.contains(word.group().toLowerCase(Locale.ROOT)))
         .filter(word -> isMisspelling(word.group()))
         .forEach(at -> hits.add(new Hit(at.start(), at.end(), IdentifierKind.SIMILAR_NAME)));
+    BitSet found = new BitSet();
+    hits.forEach(hit -> found.set(hit.start(), hit.end()));
+    UNBROKEN
+        .matcher(text)
+        .results()
+        .filter(unbroken -> found.get(unbroken.start(), unbroken.end()).isEmpty())
+        .flatMap(this::joinedNames)
+        .forEach(hits::add);
     hits.sort(
         Comparator.comparingInt(Hit::start)
             .thenComparing(Comparator.comparingInt(Hit::end).reversed())
@@ -135,11 +165,21 @@ final class IdentifierSearch {
     return hits;
   }
 
-  private static boolean isEverydayUse(String part, String text, WordIndex.Span at) {
-    return EVERYDAY_WORDS.contains(part)
-        && (Character.isLowerCase(text.charAt(at.start()))
-            || (part.equals("may")
-                && NUMBER_NEARBY.matcher(excerpt(text, at.start() - 7, at.end() + 2)).matches()));
+  /** Finds names that are run together with other letters, as in the address of a tribute page. */
+  private Stream<Hit> joinedNames(MatchResult unbroken) {
+    String letters = SearchNormaliser.of(unbroken.group());
+    boolean named =
+        joinedNames.stream().anyMatch(letters::contains)
+            || (ADDRESS_SIGN.matcher(unbroken.group()).find()
+                && nameParts.stream()
+                    .filter(
+                        part ->
+                            part.length() >= SHORTEST_PART_IN_ADDRESS
+                                && !EverydayWords.contains(part))
+                    .anyMatch(letters::contains));
+    return named
+        ? Stream.of(new Hit(unbroken.start(), unbroken.end(), IdentifierKind.NAME))
+        : Stream.empty();
   }
 
   private boolean isMisspelling(String word) {

@@ -95,6 +95,6 @@ record MeetingSearch(QueryRunner queries, TenantUser user, String body) {
       InspectedText text = reader.apply(paper);
       parts.add(ReleaseSearch.part(paper.label(), search, text.blocks(), text.unchecked()));
     }
-    return new ReleaseSearch(parts);
+    return new ReleaseSearch(parts, List.of());
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.application.business.BusinessService;
 import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseView;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
@@ -83,11 +84,12 @@ public class PublicationService {
         .view()
         .withReleases(
             loaded.view().releases().stream()
-                .map(release -> searched(user, release, loaded.identifiers()))
+                .map(release -> searched(user, release, loaded))
                 .toList());
   }
 
-  private ReleaseView searched(TenantUser user, ReleaseView release, CaseIdentifiers identifiers) {
+  private ReleaseView searched(TenantUser user, ReleaseView release, Loaded loaded) {
+    CaseView view = loaded.view().caseView();
     boolean checks =
         release
             .status()
@@ -102,7 +104,9 @@ public class PublicationService {
             draft ->
                 release.withSearch(
                     ReleaseSearch.of(
-                        identifiers,
+                        loaded.identifiers(),
+                        CaseIdentifiers.of(
+                            view.reference(), view.history(), view.framework().agencies()),
                         draft,
                         release.draftFiles().stream().map(ReleaseView.OfferedFile::file).toList(),
                         file -> read(user.partnership(), file))))

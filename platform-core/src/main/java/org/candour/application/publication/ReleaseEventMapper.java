@@ -79,13 +79,18 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
         command.themes(),
         texts(
             Map.of(
-                PublicationEvent.TITLE, TextInput.singleLine(command.title()),
-                PublicationEvent.SUMMARY, command.summary(),
-                PublicationEvent.REVIEWER, TextInput.singleLine(command.reviewer()),
+                PublicationEvent.TITLE,
+                TextInput.singleLine(command.title()),
+                PublicationEvent.SUMMARY,
+                command.summary(),
+                PublicationEvent.OTHER_NAMES,
+                command.otherNames(),
+                PublicationEvent.REVIEWER,
+                TextInput.singleLine(command.reviewer()),
                 PublicationEvent.EDITION_NOTE,
-                    release.status().editions().isEmpty()
-                        ? ""
-                        : TextInput.singleLine(command.editionNote()))));
+                release.status().editions().isEmpty()
+                    ? ""
+                    : TextInput.singleLine(command.editionNote()))));
   }
 
   private JournalEvent submit(PublicationCommand.SubmitRelease command) {

@@ -14,8 +14,9 @@ import org.candour.engine.publication.ReleaseDraft;
  * The result of searching a draft for the details of its case.
  *
  * @param parts the public page's own text, then each file
+ * @param searchedFor the details that were looked for, as far as the user may see them
  */
-public record ReleaseSearch(List<Part> parts) {
+public record ReleaseSearch(List<Part> parts, List<Sought> searchedFor) {
   /** The most matches that are listed for one file. All are counted. */
   private static final int MAX_LISTED = 100;
 
@@ -32,14 +33,21 @@ public record ReleaseSearch(List<Part> parts) {
   public record Part(
       String name, List<IdentifierMatch> matches, int total, List<String> unchecked) {}
 
+  /** The details of one kind that were looked for. */
+  public record Sought(IdentifierKind kind, List<String> details) {}
+
   /** Opens a file's content. */
   interface Reader {
     InspectedText read(FileView file);
   }
 
   static ReleaseSearch of(
-      CaseIdentifiers identifiers, ReleaseDraft draft, List<FileView> files, Reader reader) {
-    IdentifierSearch search = new IdentifierSearch(identifiers);
+      CaseIdentifiers identifiers,
+      CaseIdentifiers visible,
+      ReleaseDraft draft,
+      List<FileView> files,
+      Reader reader) {
+    IdentifierSearch search = new IdentifierSearch(identifiers.withNames(draft.otherNames()));
     List<Part> parts = new ArrayList<>();
     parts.add(
         part(
@@ -55,7 +63,7 @@ public record ReleaseSearch(List<Part> parts) {
       InspectedText text = reader.read(file);
       parts.add(part(file.name(), search, text.blocks(), text.unchecked()));
     }
-    return new ReleaseSearch(parts);
+    return new ReleaseSearch(parts, visible.withNames(draft.otherNames()).listed());
   }
 
   static Part part(

@@ -22,11 +22,10 @@ import org.candour.document.office.ZipContainer;
  */
 record OfficePackageReader(TextInspector text) {
 
-  /** Formatting and fonts, whose names (Georgia, Calibri) are not the author's words. */
+  /** The parts that describe the package, and embedded fonts. */
   private static final Pattern FORMATTING =
       Pattern.compile(
-          "mimetype|\\[content_types]\\.xml|meta-inf/.*|.*/|.*\\.odttf|.*/printersettings/.*"
-              + "|.*/theme/.*|(word|xl|ppt)/(.*/)?(\\w*styles\\w*|fonttable)\\.xml|layout-cache");
+          "mimetype|\\[content_types]\\.xml|.*\\.odttf|.*/printersettings/.*|layout-cache");
 
   private static final Pattern PICTURE =
       Pattern.compile(".*\\.(png|jpe?g|gif|tiff?|bmp|emf|wmf|emz|wdp|webp|heic|svg)");
@@ -49,6 +48,7 @@ record OfficePackageReader(TextInspector text) {
     if (content.length == 0 || FORMATTING.matcher(path).matches()) {
       return;
     }
+    text.add(TextLocation.HIDDEN_DATA, name);
     if (path.matches(".*\\.(xml|rels|vml|rdf)")) {
       try {
         new OfficeXmlReader(text, locationOf(path)).read(content);
@@ -56,7 +56,6 @@ record OfficePackageReader(TextInspector text) {
         text.addUnchecked(UncheckedKind.UNREADABLE_PART);
       }
     } else {
-      text.add(TextLocation.HIDDEN_DATA, name.substring(name.lastIndexOf('/') + 1));
       text.addUnchecked(
           PICTURE.matcher(path).matches() ? UncheckedKind.PICTURE : UncheckedKind.EMBEDDED_OBJECT);
     }

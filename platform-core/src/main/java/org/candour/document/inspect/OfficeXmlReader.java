@@ -5,8 +5,10 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -59,6 +61,16 @@ final class OfficeXmlReader {
           "posOffset",
           "align");
 
+  /**
+   * Fonts (Georgia), built-in styles (Strong), colours, positions and ids are not the author's
+   * words.
+   */
+  private static final Pattern FORMATTING =
+      Pattern.compile(
+          "(rFonts|rFont|font|font-face|altName|family|panose1|sig|lsdException|rsid\\w*|srgbClr|color) .*"
+              + "|.* (typeface|font.*|rsid\\w*|paraId|textId|color|fill|rgb|c?[xy]|ref|r)");
+
+  /** Where the value of an attribute is said to be. Any other is read too. */
   private static final Map<String, TextLocation> ATTRIBUTES =
       Map.ofEntries(
           Map.entry("descr", TextLocation.ALT_TEXT),
@@ -106,7 +118,9 @@ final class OfficeXmlReader {
   private final TextBlock.Builder beforeChanges = new TextBlock.Builder();
   private final StringBuilder fieldCodes = new StringBuilder();
   private final Deque<Element> open = new ArrayDeque<>();
+  private final Set<String> otherValues = new LinkedHashSet<>();
   private boolean hiddenRun;
+  private boolean raisedRun;
 
   /** An open element, with what it inherits from those around it. */
   private record Element(
@@ -129,6 +143,8 @@ final class OfficeXmlReader {
           case XMLStreamConstants.START_ELEMENT -> start(xml);
           case XMLStreamConstants.END_ELEMENT -> end();
           case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> characters(xml.getText());
+          case XMLStreamConstants.COMMENT -> otherValues.add(xml.getText());
+          case XMLStreamConstants.PROCESSING_INSTRUCTION -> otherValues.add(xml.getPIData());
           default -> {}
         }
       }
@@ -137,6 +153,7 @@ final class OfficeXmlReader {
       text.add(current.build());
       text.add(beforeChanges.build());
       text.add(TextLocation.LINK, decodeUrl(fieldCodes.toString()));
+      otherValues.forEach(value -> text.add(TextLocation.HIDDEN_DATA, value));
     }
   }
 
@@ -151,7 +168,11 @@ final class OfficeXmlReader {
             parent.inserted() || INSERTED.contains(name),
             parent.inParagraph() || Set.of("p", "h", "r").contains(name)));
     switch (name) {
-      case "r" -> hiddenRun = false;
+      case "r" -> {
+        hiddenRun = false;
+        raisedRun = false;
+      }
+      case "vertAlign" -> raisedRun = "superscript".equals(xml.getAttributeValue(null, "val"));
       case "vanish" -> hiddenRun = !"0".equals(xml.getAttributeValue(null, "val"));
       case "fldChar" -> fieldCodes.append('\n');
       case "binData", "binary-data" -> text.addUnchecked(UncheckedKind.EMBEDDED_OBJECT);
@@ -170,9 +191,12 @@ final class OfficeXmlReader {
     for (int index = 0; index < xml.getAttributeCount(); index++) {
       String name = xml.getAttributeLocalName(index);
       TextLocation location = ATTRIBUTES.getOrDefault(element + " " + name, ATTRIBUTES.get(name));
+      String value = xml.getAttributeValue(index);
       if (location != null) {
-        String value = xml.getAttributeValue(index);
         text.add(location, location == TextLocation.LINK ? decodeUrl(value) : value);
+      } else if (!FORMATTING.matcher(element + " " + name).matches()
+          && !value.startsWith("http://schemas.")) {
+        otherValues.add(value);
       }
     }
   }
@@ -191,6 +215,9 @@ final class OfficeXmlReader {
 
   private void characters(String piece) {
     Element element = open.element();
+    if (raisedRun && piece.matches("\\d+")) { // a footnote number
+      separate();
+    }
     if (FIELD_CODES.contains(element.name())) {
       fieldCodes.append(piece);
     } else if (isIndentation(element, piece)) {

@@ -2,7 +2,6 @@ package org.candour.document.inspect;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Arrays;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.apache.pdfbox.Loader;
-import org.apache.pdfbox.contentstream.operator.Operator;
 import org.apache.pdfbox.cos.COSArray;
 import org.apache.pdfbox.cos.COSBase;
 import org.apache.pdfbox.cos.COSDictionary;
@@ -27,10 +25,7 @@ import org.apache.pdfbox.cos.COSStream;
 import org.apache.pdfbox.cos.COSString;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
-import org.apache.pdfbox.pdmodel.font.PDFont;
-import org.apache.pdfbox.text.PDFTextStripper;
-import org.apache.pdfbox.util.Matrix;
-import org.apache.pdfbox.util.Vector;
+import org.apache.pdfbox.pdmodel.common.PDStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +37,16 @@ final class PdfTextReader {
   private static final String END_OF_VERSION = "%%EOF";
   private static final Pattern HYPHENATION = Pattern.compile("(?<=\\p{L})-\\R(?=\\p{Ll})");
 
+  /** A glyph within a word that the font gives no real letter for. */
+  private static final Pattern MISMAPPED =
+      Pattern.compile("[\\p{L}\\p{Co}\\ufffd][\\p{Co}\\ufffd\\x00-\\x08]");
+
   /** The keys whose strings are font names, drawing instructions or binary data. */
   private static final Set<String> NOT_WORDS =
       Set.of("FontFamily", "CharSet", "CIDSystemInfo", "Panose", "DA", "DS", "ID", "Encrypt");
 
   private final TextInspector text;
+  private final Set<COSStream> drawnForms = new HashSet<>();
   private final Set<String> seen = new HashSet<>();
 
   /** An object that is still to be read. */
@@ -88,7 +88,10 @@ final class PdfTextReader {
 
   private void readVersion(byte[] content, boolean latest) throws IOException {
     try (PDDocument document = Loader.loadPDF(content)) {
-      new PageReader(latest).writeText(document, new StringWriter());
+      int number = 0;
+      for (PDPage page : document.getPages()) {
+        readPage(page, ++number, latest);
+      }
       readObjects(document, latest);
     }
   }
@@ -137,6 +140,11 @@ final class PdfTextReader {
         if (latest) {
           readContent(dictionary);
         }
+        if (dictionary instanceof COSStream form
+            && form.containsKey(COSName.BBOX)
+            && drawnForms.add(form)) {
+          readForm(form, next.location(), latest);
+        }
         dictionary.forEach(
             (key, value) -> {
               if (!NOT_WORDS.contains(key.getName())) {
@@ -179,46 +187,35 @@ final class PdfTextReader {
     }
   }
 
-  /** Reads page after page, and notes those whose words cannot be extracted. */
-  private final class PageReader extends PDFTextStripper {
-    private final boolean latest;
-    private boolean unreadableFont;
-
-    PageReader(boolean latest) {
-      this.latest = latest;
-      setShouldSeparateByBeads(false);
+  private void readPage(PDPage page, int number, boolean latest) throws IOException {
+    GlyphReader glyphs = new GlyphReader(page, drawnForms);
+    String words = HYPHENATION.matcher(glyphs.text()).replaceAll("\u00ad");
+    add(TextLocation.BODY, words, Optional.of(number), latest);
+    if (!latest || !page.hasContents()) {
+      return;
     }
-
-    @Override
-    protected void startPage(PDPage page) {
-      output = new StringWriter();
-      unreadableFont = false;
+    for (int i = 0; i < glyphs.inlinePictures(); i++) {
+      text.addUnchecked(UncheckedKind.PICTURE);
     }
-
-    @Override
-    protected void showGlyph(Matrix matrix, PDFont font, int code, Vector displacement)
-        throws IOException {
-      unreadableFont |= font.toUnicode(code) == null;
-      super.showGlyph(matrix, font, code, displacement);
+    if (words.isBlank()) {
+      text.addUnchecked(UncheckedKind.SCANNED_PAGE);
+    } else if (glyphs.hasUnreadableFont() || MISMAPPED.matcher(words).find()) {
+      text.addUnchecked(UncheckedKind.UNREADABLE_FONT);
     }
+  }
 
-    @Override
-    protected void processOperator(Operator operator, List<COSBase> operands) throws IOException {
-      if (latest && operator.getName().equals("BI")) {
-        text.addUnchecked(UncheckedKind.PICTURE);
-      }
-      super.processOperator(operator, operands);
-    }
-
-    @Override
-    protected void endPage(PDPage page) {
-      String words = HYPHENATION.matcher(output.toString()).replaceAll("\u00ad");
-      add(TextLocation.BODY, words, Optional.of(getCurrentPageNo()), latest);
-      if (latest && words.isBlank()) {
-        text.addUnchecked(UncheckedKind.SCANNED_PAGE);
-      } else if (latest && unreadableFont) {
-        text.addUnchecked(UncheckedKind.UNREADABLE_FONT);
-      }
+  /**
+   * Reads a drawing that is not part of a page's content, such as a pattern or an annotation's
+   * face.
+   */
+  private void readForm(COSStream form, TextLocation location, boolean latest) throws IOException {
+    PDPage holder = new PDPage();
+    holder.setContents(new PDStream(form));
+    holder.getCOSObject().setItem(COSName.RESOURCES, form.getItem(COSName.RESOURCES));
+    GlyphReader glyphs = new GlyphReader(holder, drawnForms);
+    add(location, glyphs.text().strip(), Optional.empty(), latest);
+    if (latest && glyphs.hasUnreadableFont()) {
+      text.addUnchecked(UncheckedKind.UNREADABLE_FONT);
     }
   }
 }

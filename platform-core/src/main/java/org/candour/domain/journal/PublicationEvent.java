@@ -17,6 +17,7 @@ public sealed interface PublicationEvent extends JournalEvent {
   String SUMMARY = "public-summary";
   String REVIEWER = "public-reviewer";
   String EDITION_NOTE = "edition-note";
+  String OTHER_NAMES = "names-to-search-for";
   String MATCH_REASON = "match-reason";
   String ADDRESS = "web-address";
   String REASON = "reason";

@@ -159,6 +159,7 @@ record PublicationValidator(
                     .orElse(List.of())));
     requireLine(draft, PublicationEvent.TITLE, "Public title", true);
     requireText(draft, PublicationEvent.SUMMARY, "Enter a summary.");
+    requireLine(draft, PublicationEvent.OTHER_NAMES, "Other names to search for", false);
     requireLine(draft, PublicationEvent.REVIEWER, "Reviewer’s name", false);
     requireLine(
         draft,

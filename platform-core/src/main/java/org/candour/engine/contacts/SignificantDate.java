@@ -24,7 +24,8 @@ public record SignificantDate(LocalDate day, String description) {
   /** How close to a significant date is too close, unless the caller has its own rule. */
   public static final int NEAR_DAYS = 7;
 
-  private static final List<String> INCIDENT_FACTS = List.of("incident-on", "incident-at");
+  /** The facts that date the death or incident. */
+  public static final List<String> INCIDENT_FACTS = List.of("incident-on", "incident-at");
 
   /**
    * Returns the dates within some days either side of a day, in order. A partial date gives none,

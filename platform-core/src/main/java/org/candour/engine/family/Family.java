@@ -90,6 +90,11 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     return new Family(subject, changed);
   }
 
+  /** Whether a fact says that the subject has died. */
+  public static boolean saysDied(String fact, Value value) {
+    return value.equals(new Value.YesNo(true)) && DIED_FACT.matcher(fact).matches();
+  }
+
   /** Returns a copy whose subject also has the details that the case's facts hold. */
   public Family withFacts(Facts facts, Framework framework) {
     Map<String, Value> known = new HashMap<>();
@@ -102,9 +107,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
     }
     CaseSubject.dateOfBirth(facts).ifPresent(born -> known.put(FamilyFields.BORN, born));
     known.put(FamilyFields.DIED_ON, facts.of(FamilyFields.DIED_ON));
-    if (facts.values().keySet().stream()
-        .anyMatch(
-            id -> facts.of(id).equals(new Value.YesNo(true)) && DIED_FACT.matcher(id).matches())) {
+    if (facts.values().keySet().stream().anyMatch(id -> saysDied(id, facts.of(id)))) {
       known.put(FamilyFields.STATUS, new Value.Choice(FamilyFields.DIED));
     }
     for (Field detail : FamilyFields.ofSubject()) {

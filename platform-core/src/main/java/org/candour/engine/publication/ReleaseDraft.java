@@ -37,6 +37,11 @@ public record ReleaseDraft(JournalEntry entry) {
     return text(entry.what(), PublicationEvent.REVIEWER);
   }
 
+  /** Returns the further names and nicknames to search for. They are never published. */
+  public String otherNames() {
+    return text(entry.what(), PublicationEvent.OTHER_NAMES);
+  }
+
   public String editionNote() {
     return text(entry.what(), PublicationEvent.EDITION_NOTE);
   }

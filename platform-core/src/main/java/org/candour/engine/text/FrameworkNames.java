@@ -78,6 +78,7 @@ public final class FrameworkNames {
       case PublicationEvent.TITLE -> "Public title";
       case PublicationEvent.SUMMARY -> "Public summary";
       case PublicationEvent.REVIEWER -> "Reviewer’s name";
+      case PublicationEvent.OTHER_NAMES -> "Other names to search for";
       case PublicationEvent.EDITION_NOTE -> "What has changed";
       case PublicationEvent.MATCH_REASON -> "Why the details found can be published";
       case PublicationEvent.ADDRESS -> "Web address";

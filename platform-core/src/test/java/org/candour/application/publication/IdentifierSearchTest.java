@@ -19,7 +19,12 @@ import org.candour.document.inspect.TextBlock;
 import org.candour.document.inspect.TextInspector;
 import org.candour.document.inspect.TextLocation;
 import org.candour.document.inspect.UncheckedKind;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.time.OnDate;
 import org.candour.domain.time.PartialDate;
+import org.candour.engine.CaseScenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,7 +84,7 @@ class IdentifierSearchTest {
       }
     }
     assertThat(missed).isEmpty();
-    assertThat(planted).isEqualTo(272);
+    assertThat(planted).isEqualTo(320);
   }
 
   @Test
@@ -127,6 +132,13 @@ class IdentifierSearchTest {
       quoteCharacter = '"',
       value = {
         "zoe|NAME",
+        "Z O E|NAME",
+        "Z\u043ee|NAME",
+        "example.org/rememberingleanne|NAME",
+        "justiceforzoeobrien|NAME",
+        "4 September 20193|BIRTH_DATE",
+        "04/09/19\u00b3|BIRTH_DATE",
+        "4\u202fSep\u200btember     2019|BIRTH_DATE",
         "OBrien|NAME",
         "the O’Briens|NAME",
         "Okafor|NAME",
@@ -160,6 +172,47 @@ class IdentifierSearchTest {
       })
   void ignores_ordinary_words_and_other_dates(String text) {
     assertThat(kinds(text)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Sam Law, the law on consent, 0",
+    "Sam Law, Mr Law, 1",
+    "April Carter, by April 2027, 0",
+    "April Carter, in April, 0",
+    "April Carter, in April’s room, 1",
+    "April Carter, Carer, 0",
+    "April Carter, Cartar, 1",
+    "Katie Reed, Ka\u019fe, 1",
+    "Katie Reed, Ka5e, 1",
+    "Katie Reed, Kane, 0",
+    "Christian Reed, Christianity, 0",
+    "Zozo; Darren Pocklington, Zozo met Darren, 2"
+  })
+  void tells_a_name_from_other_words(String names, String text, int matches) {
+    assertThat(
+            new IdentifierSearch(CaseIdentifiers.none().withNames(names))
+                .in(TextBlock.of(TextLocation.BODY, text)))
+        .hasSize(matches);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_date_of_the_incident_is_a_date_of_death_if_the_subject_died(boolean died) {
+    JournalEntry facts =
+        CaseScenario.referred()
+            .caseFile()
+            .journal()
+            .get(1)
+            .withEvent(
+                new ReviewEvent.FactsRecorded(
+                    Map.of(
+                        "died",
+                        new Value.YesNo(died),
+                        "incident-on",
+                        new Value.Moment(new OnDate(LocalDate.of(2026, 2, 23))))));
+
+    assertThat(CaseIdentifiers.of("", List.of(facts), Map.of()).deaths()).hasSize(died ? 1 : 0);
   }
 
   /** The manual lists these limits. */

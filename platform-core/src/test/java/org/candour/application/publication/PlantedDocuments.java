@@ -5,7 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URLEncoder;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -35,6 +37,7 @@ import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.apache.poi.xwpf.usermodel.XWPFDocument;
 import org.apache.poi.xwpf.usermodel.XWPFRun;
 import org.candour.document.inspect.TextLocation;
+import org.candour.document.text.SampleFiles;
 
 /** Builds documents with a text planted in one place. */
 final class PlantedDocuments {
@@ -171,6 +174,38 @@ final class PlantedDocuments {
             "field code",
             TextLocation.LINK,
             t -> paragraph("<w:r><w:instrText>HYPERLINK " + url(t) + "</w:instrText></w:r>")),
+        inWord(
+            "any attribute",
+            TextLocation.HIDDEN_DATA,
+            t -> paragraph("<w:filter val=\"" + t + "\"/>")),
+        inWord("XML comment", TextLocation.HIDDEN_DATA, t -> paragraph("<!-- " + t + " -->")),
+        inWord(
+            "before a footnote number",
+            TextLocation.BODY,
+            t ->
+                paragraph(
+                    run(t)
+                        + "<w:r><w:rPr><w:vertAlign w:val='superscript'/></w:rPr><w:t>3</w:t></w:r>")),
+        inPdf(
+            "at an angle",
+            TextLocation.BODY,
+            t -> SampleFiles.pdf("BT /F 12 Tf .5 .87 -.87 .5 100 400 Tm " + shown(t) + " ET")),
+        inPdf(
+            "before a footnote number",
+            TextLocation.BODY,
+            t -> SampleFiles.pdf("BT /F 12 Tf 60 700 Td " + shown(t) + " /F 8 Tf 4 Ts (3) Tj ET")),
+        inPdf(
+            "a drawing that no page shows",
+            TextLocation.HIDDEN_DATA,
+            t ->
+                SampleFiles.pdf(
+                    "",
+                    "",
+                    "",
+                    "",
+                    SampleFiles.stream(
+                        "/Subtype /Form /BBox [0 0 99 99] /Resources << /Font << /F 5 0 R >> >>",
+                        "BT /F 12 Tf " + shown(t) + " ET"))),
         inPdf("page", TextLocation.BODY, t -> pdf(d -> write(d, t, 100, false))),
         inPdf("under a black box", TextLocation.BODY, t -> pdf(d -> write(d, t, 100, true))),
         inPdf("outside the page", TextLocation.BODY, t -> pdf(d -> write(d, t, -900, false))),
@@ -206,6 +241,10 @@ final class PlantedDocuments {
             "text/plain",
             TextLocation.BODY,
             t -> t.getBytes(StandardCharsets.UTF_16)));
+  }
+
+  private static String shown(String text) {
+    return "<" + HexFormat.of().formatHex(text.getBytes(Charset.forName("windows-1252"))) + "> Tj";
   }
 
   private static Place inWord(String name, TextLocation location, Planter planter) {

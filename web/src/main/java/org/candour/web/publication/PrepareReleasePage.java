@@ -69,6 +69,13 @@ public record PrepareReleasePage(
           "The public will see this beside the date of the correction",
           FieldKind.TEXT);
 
+  private static final Field OTHER_NAMES =
+      field(
+          PublicationEvent.OTHER_NAMES,
+          "Other names to search for",
+          "Nicknames, and people who are not on the family list. Separate them with commas. They are not published",
+          FieldKind.TEXT);
+
   private static final Field BULLETIN_TITLE =
       field(
           PublicationEvent.TITLE,
@@ -104,6 +111,7 @@ public record PrepareReleasePage(
           fields.putSingle(PublicationEvent.TITLE, draft.title());
           fields.putSingle(PublicationEvent.SUMMARY, draft.summary());
           fields.putSingle(PublicationEvent.REVIEWER, draft.reviewer());
+          fields.putSingle(PublicationEvent.OTHER_NAMES, draft.otherNames());
           fields.addAll("themes", draft.themes());
           draft.event().answer().ifPresent(answer -> fields.putSingle("answer", answer));
         });
@@ -161,7 +169,8 @@ public record PrepareReleasePage(
         form.text(PublicationEvent.SUMMARY),
         form.text(PublicationEvent.REVIEWER),
         form.text(PublicationEvent.EDITION_NOTE),
-        form.all("themes"));
+        form.all("themes"),
+        form.text(PublicationEvent.OTHER_NAMES));
   }
 
   static PrepareReleasePage of(
@@ -177,6 +186,8 @@ public record PrepareReleasePage(
               ? question
               : question.asRequired());
     }
+    questions.add(
+        Question.of(OTHER_NAMES.id(), OTHER_NAMES, Optional.empty(), false, form, errors));
     return new PrepareReleasePage(
         CaseHeader.of(view, "/publication"),
         corrects

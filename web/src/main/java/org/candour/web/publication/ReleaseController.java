@@ -60,6 +60,7 @@ public class ReleaseController {
           PublicationEvent.TITLE,
           PublicationEvent.SUMMARY,
           PublicationEvent.REVIEWER,
+          PublicationEvent.OTHER_NAMES,
           PublicationEvent.EDITION_NOTE);
 
   @Inject PublicationService publications;
