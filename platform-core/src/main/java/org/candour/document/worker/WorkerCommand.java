@@ -1,8 +1,8 @@
 package org.candour.document.worker;
 
-import java.nio.file.Path;
 import java.io.File;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,6 +1,5 @@
 package org.candour.document.worker;
 
-import java.nio.file.Path;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -8,6 +7,7 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.candour.document.worker.UnreadableFileException.Reason;
 
