@@ -98,11 +98,12 @@ class AuditTrailTest {
   @Tag("long")
   void verifies_in_a_seeded_partnership_of_several_slices_while_it_grows() throws SQLException {
     PartnershipId seeded = new PartnershipId("seeded");
-    // a case with no erasures, because erased values cannot be copied
+    // a case with no erasures or files, because those cannot be copied
     String model =
         casework.lists().cases(TEAM, "", 1).rows().stream()
             .map(row -> casework.cases().view(TEAM, row.reference()).orElseThrow())
             .filter(v -> v.history().stream().noneMatch(e -> e.what() instanceof ValuesErased))
+            .filter(v -> v.history().stream().allMatch(e -> e.what().attachedFile().isEmpty()))
             .findFirst()
             .orElseThrow()
             .id();

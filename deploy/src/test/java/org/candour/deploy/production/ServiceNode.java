@@ -19,7 +19,7 @@ final class ServiceNode implements AutoCloseable {
     this.home = home;
     this.settings = new HashMap<>(settings);
     this.settings.put(
-        "_JAVA_OPTIONS", "-Xmx400m"); // two nodes share the machine with three databases
+        "_JAVA_OPTIONS", "-Xms400m -Xmx400m"); // two nodes share the machine with three databases
   }
 
   void start() {
