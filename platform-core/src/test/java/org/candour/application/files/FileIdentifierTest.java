@@ -13,7 +13,6 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.pdfbox.io.RandomAccessReadBuffer;
 import org.apache.poi.hslf.record.RecordContainer;
 import org.apache.poi.hslf.record.RecordTypes;
 import org.apache.poi.hslf.usermodel.HSLFSlideShow;
@@ -21,6 +20,7 @@ import org.apache.poi.hssf.record.crypto.Biff8EncryptionKey;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.apache.poi.poifs.filesystem.DirectoryEntry;
 import org.apache.poi.poifs.filesystem.POIFSFileSystem;
+import org.candour.document.office.OfficeInspector;
 import org.candour.document.table.TableSamples;
 import org.candour.document.text.SampleFiles;
 import org.junit.jupiter.api.DisplayName;
@@ -55,7 +55,8 @@ class FileIdentifierTest {
   }
 
   private static String keptAs(byte[] file, String name) throws Exception {
-    return FileIdentifier.identify(new RandomAccessReadBuffer(file), name).withExtension(name);
+    return FileIdentifier.kindOf(OfficeInspector.inspect(file).orElseThrow(), name)
+        .withExtension(name);
   }
 
   private static void assertRefused(byte[] file, String reason) {
