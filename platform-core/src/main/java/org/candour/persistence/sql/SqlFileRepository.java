@@ -16,7 +16,8 @@ import org.candour.proof.ByteString;
 /** The JDBC repository for attached files and their chunks. */
 public record SqlFileRepository(Sql sql) implements FileRepository {
   private static final String ROWS =
-      "select f.*, e.place from attached_file f left join file_entry e"
+      "select f.*, f.failed_reads, f.unreadable, e.place"
+          + " from attached_file f left join file_entry e"
           + " on e.partnership = f.partnership and e.file = f.id where f.partnership = ?";
 
   @Override

@@ -37,6 +37,7 @@ import org.candour.document.pdf.Booklet.Body;
 import org.candour.document.pdf.Booklet.Part;
 import org.candour.document.pdf.Booklet.Place;
 import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.upload.UploadReader;
 import org.candour.document.worker.FileContent;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -270,7 +271,7 @@ class PdfPrinterTest {
 
   @Test
   void a_certificate_encrypted_file_counts_as_locked() throws IOException {
-    assertTrue(PdfLockDetector.isLocked(FOR_A_CERTIFICATE));
+    assertTrue(UploadReader.UNOWNED.isLocked(FileContent.of(FOR_A_CERTIFICATE)));
     Made made = print(of(0, attached("Letter.pdf", "application/pdf", FOR_A_CERTIFICATE)));
     assertEquals(Optional.of(UnprintableReason.LOCKED), made.places().get(0).unfit());
   }
