@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.candour.application.store.StoredValue;
+import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.CaseScenario;
 import org.candour.engine.assessment.CaseFile;
@@ -40,6 +41,22 @@ class AssessmentCacheTest {
 
   private AssessedCase list(String id, int valueBytes) {
     return cache.getListed(new JournalKey(HERE, id), inputs(valueBytes), CASE::journal);
+  }
+
+  @Test
+  void does_not_reuse_a_case_after_the_appointments_change() {
+    CaseInputs before = inputs(1);
+    CaseInputs after =
+        new CaseInputs(
+            before.head(),
+            before.values(),
+            CASE.frameworks(),
+            CASE.calendar(),
+            new Appointments(List.of()));
+    AssessedCase kept = open("case", 1);
+
+    assertThat(open("case", 1)).isSameAs(kept);
+    assertThat(cache.get(new JournalKey(HERE, "case"), after, CASE::journal)).isNotSameAs(kept);
   }
 
   @Test
