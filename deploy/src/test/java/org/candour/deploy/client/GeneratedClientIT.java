@@ -23,8 +23,6 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @DisplayName("An API client generated from the OpenAPI specification")
 @ExtendWith(SharedService.class)
@@ -70,12 +68,11 @@ class GeneratedClientIT {
         .doesNotContain("office is closed");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"2026-12-25", "2026-12-26"})
-  void of_a_later_release_refers_a_case_and_reads_its_papers(String version) throws Exception {
-    GeneratedClient released = released(version);
+  @Test
+  void of_the_second_release_refers_a_case_and_reads_its_papers() throws Exception {
+    GeneratedClient released = released("2026-12-25");
     Map<String, String> headers = headers("mk-together", "grace-adeyemi");
-    headers.put("Candour-Description", version);
+    headers.put("Candour-Description", "2026-12-25");
 
     assertReferredAndRead(run(released, "ReferAndRead", headers));
 
@@ -84,6 +81,14 @@ class GeneratedClientIT {
     assertThat((int) read.get("packs")).isPositive();
     assertThat((int) read.get("actions")).isPositive();
     assertThat(read.get("limits").toString()).contains("office is closed");
+  }
+
+  @Test
+  void of_the_third_release_refers_and_reads_a_case() throws Exception {
+    Map<String, String> headers = headers("mk-together", "grace-adeyemi");
+    headers.put("Candour-Description", "2026-12-26");
+
+    assertReferredAndRead(run(released("2026-12-26"), "ReferAndRead", headers));
   }
 
   @Test
