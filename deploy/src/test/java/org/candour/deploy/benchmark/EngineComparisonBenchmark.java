@@ -74,9 +74,9 @@ class EngineComparisonBenchmark {
   }
 
   /** One operation, with each engine's throughput per second in every round. */
-  private record Row(String what, int aim, Work work, List<Double> ours, List<Double> theirs) {
-    Row(String what, int aim, Work work) {
-      this(what, aim, work, new ArrayList<>(), new ArrayList<>());
+  private record Row(String what, Work work, List<Double> ours, List<Double> theirs) {
+    Row(String what, Work work) {
+      this(what, work, new ArrayList<>(), new ArrayList<>());
     }
 
     /**
@@ -97,12 +97,11 @@ class EngineComparisonBenchmark {
       double[] times = runs().mapToDouble(i -> ours.get(i) / theirs.get(i)).sorted().toArray();
       System.out.printf(
           Locale.UK,
-          "%-30s %,9.0f %,9.0f %7.2f %4d   %.2f to %.2f%n",
+          "%-30s %,9.0f %,9.0f %7.2f   %.2f to %.2f%n",
           what,
           Throughput.median(runs().mapToDouble(ours::get).toArray()),
           Throughput.median(runs().mapToDouble(theirs::get).toArray()),
           Throughput.median(times),
-          aim,
           times[0],
           times[RUNS - 1]);
     }
@@ -151,23 +150,22 @@ class EngineComparisonBenchmark {
   private static void compare(Turn candour, Turn flowable) throws Exception {
     List<Row> rows =
         List.of(
-            new Row("open a case", 3, Turn::open),
-            new Row("record an entry", 2, Turn::record),
-            new Row("a case whole, not read lately", 3, Turn::readEach),
-            new Row("a case whole, read lately", 3, Turn::readAgain),
-            new Row("the overdue page", 1, Turn::overdue));
+            new Row("open a case", Turn::open),
+            new Row("record an entry", Turn::record),
+            new Row("a case whole, not read lately", Turn::readEach),
+            new Row("a case whole, read lately", Turn::readAgain),
+            new Row("the overdue page", Turn::overdue));
     for (int round = 0; round < WARM + RUNS; round++) {
       for (Row row : rows) {
         row.take(candour, flowable);
       }
     }
     System.out.printf(
-        "%-30s %9s %9s %7s %4s   %s%n",
+        "%-30s %9s %9s %7s   %s%n",
         "a second, " + THREADS + " threads",
         "Candour",
         "Flowable",
         "times",
-        "aim",
         "in single runs");
     rows.forEach(Row::print);
   }
