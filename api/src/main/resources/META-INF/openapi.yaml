@@ -2201,6 +2201,8 @@ paths:
       summary: Freeze a report and send it for approval
       description: >
         Attaches its PDF as the next version of its document and completes the step. Approve and publish it under `/cases/{reference}`.
+      parameters:
+        - $ref: "#/components/parameters/matchReason"
       responses:
         "200":
           description: The result.
@@ -4448,6 +4450,7 @@ paths:
         - { name: document, in: query, description: "The id of the step's question of kind `document`. The file becomes that document's next version.", schema: { type: string } }
         - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/matchReason"
       requestBody:
         required: true
         content:
@@ -5246,7 +5249,7 @@ paths:
       tags: [meetings]
       summary: Record ordinary business
       description: |
-        `do` selects the operation. `put-motion` and `publish-meeting` require `If-Match`. Maximum body size: 256 kB.
+        `do` selects the operation. `put-motion`, `submit-meeting` and `publish-meeting` require `If-Match`. Maximum body size: 256 kB.
       parameters:
         - $ref: "#/components/parameters/idempotencyKey"
         - $ref: "#/components/parameters/ifMatch"
@@ -5307,6 +5310,7 @@ paths:
         - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
         - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/matchReason"
       requestBody:
         required: true
         content:
@@ -5382,6 +5386,7 @@ paths:
         - { name: name, in: query, required: true, description: "The file name, with its extension.", schema: { type: string, example: Report.pdf } }
         - { name: replaces, in: query, description: "The `place` of the file that this new version replaces.", schema: { type: integer, format: int64, minimum: 1 } }
         - $ref: "#/components/parameters/idempotencyKey"
+        - $ref: "#/components/parameters/matchReason"
       requestBody:
         required: true
         content:
@@ -6206,6 +6211,11 @@ components:
       in: query
       description: The page number, starting at 1.
       schema: { type: integer, minimum: 1, default: 1 }
+    matchReason:
+      name: matchReason
+      in: query
+      description: Why words in the file that may identify a person can be shared. Name no one, because proxies log queries.
+      schema: { type: string, maxLength: 20000 }
     idempotencyKey:
       name: Idempotency-Key
       in: header
@@ -6866,6 +6876,7 @@ components:
               until: { $ref: "#/components/schemas/GivenDay" }
         answers: { $ref: "#/components/schemas/AnswerMap" }
         why: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     ChaseReturns:
       type: object
       description: Reminds agencies whose returns are outstanding.
@@ -7082,7 +7093,7 @@ components:
     ErasureImpact:
       description: What an erasure changes besides the chosen items.
       type: object
-      required: [draftReturns, privateNotes, draftMinutes, packFiles, savedForms]
+      required: [draftReturns, privateNotes, draftMinutes, packFiles, savedForms, copies]
       additionalProperties: false
       properties:
         draftReturns: { $ref: "#/components/schemas/DraftCounts" }
@@ -7090,6 +7101,14 @@ components:
         draftMinutes: { $ref: "#/components/schemas/DraftCounts" }
         packFiles: { type: integer, description: "Generated pack files that are deleted, and rebuilt on request." }
         savedForms: { type: integer, description: "Forms saved after a session ended. They are encrypted, so all are deleted." }
+        copies: { type: array, items: { $ref: "#/components/schemas/ErasedCopy" } }
+    ErasedCopy:
+      type: object
+      required: [label, fate]
+      additionalProperties: false
+      properties:
+        label: { type: string, description: Where the copy is. It never quotes the text. }
+        fate: { type: string, enum: [redacted, erased, on-hold, published, uploaded], description: The last three are kept. }
     DraftCounts:
       type: object
       required: [deleted, redacted, kept]
@@ -7614,7 +7633,8 @@ components:
       properties:
         do: { type: string, enum: [submit-report] }
         revision: { type: integer, format: int64 }
-        namesChecked: { type: boolean, description: "Goes ahead although the report seems to contain details of a sampled case." }
+        namesChecked: { type: boolean, description: "Stands in for `matchReason` before version 2026-12-30, unless the installation is strict." }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     ScrutinyDraftRecommendation:
       type: object
       description: "A recommendation in a draft."
@@ -8914,6 +8934,7 @@ components:
         basis: { $ref: "#/components/schemas/Basis" }
         happened: { $ref: "#/components/schemas/GivenWhen" }
         why: { type: string, maxLength: 20000, description: The reason for overriding a rule that requires one. }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     Basis:
       type: string
       description: |
@@ -9749,6 +9770,7 @@ components:
         - $ref: "#/components/schemas/RecordQuestion"
         - $ref: "#/components/schemas/AnswerQuestion"
         - $ref: "#/components/schemas/WithdrawBusinessEntry"
+        - $ref: "#/components/schemas/SubmitMeeting"
         - $ref: "#/components/schemas/PublishMeeting"
         - $ref: "#/components/schemas/UnpublishMeeting"
       discriminator:
@@ -9764,6 +9786,7 @@ components:
           record-question: "#/components/schemas/RecordQuestion"
           answer-question: "#/components/schemas/AnswerQuestion"
           withdraw-entry: "#/components/schemas/WithdrawBusinessEntry"
+          submit-meeting: "#/components/schemas/SubmitMeeting"
           publish-meeting: "#/components/schemas/PublishMeeting"
           unpublish-meeting: "#/components/schemas/UnpublishMeeting"
     AddBusinessItem:
@@ -9876,6 +9899,17 @@ components:
           properties:
             do: { type: string, enum: [withdraw-entry] }
             place: { type: integer, format: int64, minimum: 1 }
+    SubmitMeeting:
+      description: Sends the public part to a second person, who then sends `publish-meeting`. Requires `If-Match`.
+      allOf:
+        - $ref: "#/components/schemas/Terms"
+        - type: object
+          required: [do, checker]
+          properties:
+            do: { type: string, enum: [submit-meeting] }
+            checker: { type: string, maxLength: 80, description: Another member of the body or of the business unit. }
+            reason: { type: string, maxLength: 20000, description: Why what the search found can be published. }
+            lookedAtUnchecked: { type: boolean, description: Confirms that what could not be searched has been read. }
     PublishMeeting:
       description: Publishes the current public items, papers, questions and confirmed minutes. Requires `If-Match`.
       allOf:
@@ -9902,6 +9936,7 @@ components:
         inPublic: { type: boolean, default: false }
         exemption: { type: string, maxLength: 20000, description: "Why the item is not public. Required if the body meets in public." }
         reference: { type: string, maxLength: 200, description: "A case or matter that the caller can open. Such an item is never public." }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     ItemOutcome:
       type: string
       enum: [noted, deferred, referred, removed]
@@ -11365,6 +11400,7 @@ components:
             - diary-entry-added
             - diary-entry-removed
             - case-note-added
+            - matches-confirmed
             - finding-recorded
             - finding-classified
             - recommendation-classified
@@ -11440,6 +11476,7 @@ components:
             - question-received
             - question-answered
             - meeting-published
+            - meeting-submitted
             - minutes-sent
             - minutes-answered
             - meeting-file-attached
@@ -11962,12 +11999,13 @@ components:
         agency: { type: string, maxLength: 200, description: "The agency whose form or concern it is." }
         answers: { type: array, description: Questions that are not listed keep their answers., items: { $ref: "#/components/schemas/AuditAnswer" } }
         restUnavailable: { type: boolean, description: "Answers each blank question with `No information available`." }
-        namesChecked: { type: boolean, description: "Sends the form although it seems to identify a subject." }
+        namesChecked: { type: boolean, description: "Stands in for `matchReason` before version 2026-12-30, unless the installation is strict." }
         text: { type: string, maxLength: 20000, description: "The concern." }
         concern: { type: integer, format: int64 }
         sharedWith: { type: string, maxLength: 200, description: "Who was told of the concern. Needs `sharedOn`." }
         sharedOn: { type: string, format: date }
         action: { type: string, maxLength: 20000, description: "What the lead did, which closes the concern." }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     ReviewDocumentEntry:
       type: object
       required: [do]
@@ -11984,6 +12022,7 @@ components:
         comment: { type: integer, format: int64, description: "For `answer-comment`." }
         accepted: { type: boolean }
         reply: { type: string, maxLength: 20000, description: "Required if the comment is not accepted." }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     CommentTasks:
       type: object
       required: [tasks]
@@ -12170,6 +12209,7 @@ components:
         section: { type: string, maxLength: 200 }
         text: { type: string, maxLength: 20000, description: "The complete text. Omit to clear it." }
         revision: { type: integer, format: int64, minimum: 1, description: "The `revision` last read, if any. If a colleague has saved the section since, the response is 412." }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     RequestReportSection:
       type: object
       description: Asks a person to write a section, in place of anyone asked before.
@@ -12374,7 +12414,7 @@ components:
     ReleaseContent:
       type: object
       description: The content of the next edition.
-      required: [number, files, title, summary, reviewer, editionNote, themes]
+      required: [number, files, title, summary, reviewer, editionNote, themes, otherNames]
       additionalProperties: false
       properties:
         number: { type: integer, format: int64 }
@@ -12385,6 +12425,7 @@ components:
         reviewer: { type: string }
         editionNote: { type: string }
         themes: { type: array, items: { type: string } }
+        otherNames: { type: string, description: Further names to search for. They are never published. }
     MeetingSearch:
       type: object
       description: What the search found in a public meeting's text and in each of its papers.
@@ -12915,7 +12956,7 @@ components:
         repeated: { type: boolean }
         shared: { type: boolean, description: "Lets the whole partnership read it. Only the business unit can change this." }
         addressedBy: { type: array, items: { type: string, maxLength: 200 }, description: "The ids of recommendations and actions of the review." }
-        namesChecked: { type: boolean, description: "Goes ahead although the text seems to contain details of the case." }
+        namesChecked: { type: boolean, description: "Stands in for `matchReason` before version 2026-12-30, unless the installation is strict." }
     ClassifyFinding:
       type: object
       description: Replaces everything about a finding except its text.
@@ -12953,7 +12994,7 @@ components:
         venue: { type: string, maxLength: 2000 }
         startsAt: { $ref: "#/components/schemas/GivenWhen" }
         agencies: { type: array, items: { type: string, maxLength: 200 } }
-        namesChecked: { type: boolean, description: "Goes ahead although the text seems to contain details of the case." }
+        namesChecked: { type: boolean, description: "Stands in for `matchReason` before version 2026-12-30, unless the installation is strict." }
     CancelLearningEvent:
       type: object
       description: Cancels an event that has not been held.
@@ -13071,6 +13112,7 @@ components:
       additionalProperties: false
       properties:
         text: { type: string, maxLength: 20000 }
+        matchReason: { type: string, maxLength: 20000, description: Why words that may identify a person can be shared. }
     WaitingMinutes:
       type: object
       required: [minutes]

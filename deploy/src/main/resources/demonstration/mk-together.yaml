@@ -488,13 +488,15 @@
     - { by: grace-adeyemi, agenda: last, do: close-item, item: $item, outcome: deferred, note: The survey is not finished., basis: report, happened: T-30 15:10 }
     - { by: grace-adeyemi, minutes: last }
     - { by: nadia-farooq, minutes: last, confirm: true }
-    - { by: grace-adeyemi, agenda: last, do: publish-meeting }
+    - { by: grace-adeyemi, agenda: last, do: submit-meeting, checker: nadia-farooq, lookedAtUnchecked: true }
+    - { by: nadia-farooq, agenda: last, do: publish-meeting }
     - { by: grace-adeyemi, agenda: today, do: add-item, title: Funding for night-time wardens, summary: "The partnership is asked to give £24,000 from the pooled budget for a six-month trial.", business: financial, inPublic: true }
     - { by: grace-adeyemi, agenda: today, paper: Night-time wardens business case.pdf, says: [This paper is fictional., "Four wardens would work on Friday and Saturday nights for six months, at a cost of £24,000."] }
     - { by: grace-adeyemi, agenda: today, do: add-item, title: Police operation on vehicle theft, exemption: It concerns the prevention and investigation of crime. }
     - { by: grace-adeyemi, agenda: today, do: set-stream, link: "https://video.example.org/community-safety" }
     - { by: grace-adeyemi, agenda: today, do: record-question, asker: Pauline Orr, question: "Will the wardens also cover the railway station?", basis: report, happened: T-3 }
-    - { by: grace-adeyemi, agenda: today, do: publish-meeting }
+    - { by: grace-adeyemi, agenda: today, do: submit-meeting, checker: nadia-farooq, lookedAtUnchecked: true }
+    - { by: nadia-farooq, agenda: today, do: publish-meeting }
     - { by: grace-adeyemi, at: today, do: arrive, person: nadia-farooq, as: member, mode: in-room }
     - { by: grace-adeyemi, at: today, do: arrive, person: gareth-lowe, as: member, mode: in-room }
     - { by: grace-adeyemi, at: today, do: arrive, person: anita-desai, as: member, mode: in-room }

@@ -9,7 +9,8 @@ reports:
   - partnership: kent
     by: diane-whitlock
     matter: partners-yearly-report
-    writes: [partners, scrutiny-themes, effect, little-progress, incidents, decisions, voices, money, education, information, scrutiny]
+    writes: [partners, scrutiny-themes, effect, little-progress, incidents, decisions, voices, money, education, information]
+    written by: { scrutiny: imran-qureshi }
     sent: true
 
 texts:

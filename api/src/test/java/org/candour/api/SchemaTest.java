@@ -137,10 +137,10 @@ import org.candour.application.documents.DocumentView;
 import org.candour.application.files.FileView;
 import org.candour.application.home.BusinessUnitContact;
 import org.candour.application.home.HomeView;
+import org.candour.application.identifiers.IdentifierKind;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.minutes.MinutesView;
 import org.candour.application.outcomes.PartnershipFigures;
-import org.candour.application.publication.IdentifierKind;
 import org.candour.application.request.PolicyTextService;
 import org.candour.application.scrutinyaudit.AuditView;
 import org.candour.application.scrutinyaudit.Section;
@@ -499,6 +499,7 @@ class SchemaTest {
           Map.entry("StoredData", StoredDataResponse.class),
           Map.entry("StoredItem", StoredDataResponse.ItemResponse.class),
           Map.entry("ErasureImpact", StoredDataResponse.ImpactResponse.class),
+          Map.entry("ErasedCopy", StoredDataResponse.CopyResponse.class),
           Map.entry("DraftCounts", StoredDataResponse.DraftCounts.class),
           Map.entry("RetentionList", RetentionResponse.ListResponse.class),
           Map.entry("KeptRecord", RetentionResponse.RetainedRecordResponse.class),

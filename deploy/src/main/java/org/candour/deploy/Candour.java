@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.logging.Logger;
 import org.candour.deploy.settings.BuildInfo;
 import org.candour.deploy.settings.LauncherSettings;
-import org.candour.deploy.settings.SecondFactorSettings;
+import org.candour.deploy.settings.SafeguardSettings;
 import org.candour.deploy.settings.StartupException;
 
 /**
@@ -96,7 +96,7 @@ public final class Candour {
     HostChecks.useJavaTrustStore();
     Installation installation = Installation.ofThisJar();
     GracefulShutdown drain = GracefulShutdown.fromSettings(settings);
-    Optional<String> secondFactorWarning = SecondFactorSettings.warning(settings);
+    List<String> warnings = SafeguardSettings.warnings(settings);
     DailyBackupJob.kept(settings); // validates the setting before anything starts
     ListenAddress listening = ListenAddress.fromSettings(settings);
     Optional<ListenAddress> metrics = ListenAddress.ofMetrics(settings, listening);
@@ -131,7 +131,7 @@ public final class Candour {
     Logger.getLogger(Candour.class.getName())
         .info(BuildInfo.ofThisBuild().describe() + " has started");
     issuerKeys.flatMap(JwksCachingProxy::check).ifPresent(System.err::println);
-    secondFactorWarning.ifPresent(System.err::println);
+    warnings.forEach(System.err::println);
     shutdown.register(
         new DailyBackupJob(settings, installation, bootstrap.home().folder()).start());
     printReadyMessage(probe, Duration.between(begun, Instant.now()), bootstrap);

@@ -8,7 +8,6 @@ import org.candour.application.access.AccessService;
 import org.candour.application.access.DeclarationService;
 import org.candour.application.actions.ActionService;
 import org.candour.application.audit.AuditService;
-import org.candour.application.audit.SubjectNameCheck;
 import org.candour.application.audittrail.AuditTrailService;
 import org.candour.application.audittrail.ErasureCleanup;
 import org.candour.application.board.BoardOverviewService;
@@ -21,6 +20,7 @@ import org.candour.application.cases.CaseService;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.commission.CommissionService;
 import org.candour.application.contacts.ContactService;
+import org.candour.application.disclosure.ReferredTextService;
 import org.candour.application.documents.DocumentService;
 import org.candour.application.erasure.ErasureService;
 import org.candour.application.files.AttachmentSearch;
@@ -98,7 +98,7 @@ public class Casework {
   private Casework(
       Store store, ReferenceDataCache cache, InstantSource clock, Optional<FileKeys> keys) {
     this.attachments = new AttachmentSearch(store, keys);
-    this.runner = new CommandRunner(store, cache, clock);
+    this.runner = new CommandRunner(store, cache, clock, attachments::words);
     this.queries = new QueryRunner(store, cache, clock);
   }
 
@@ -120,7 +120,7 @@ public class Casework {
   }
 
   public CaseService cases() {
-    return new CaseService(runner, queries, Casework::followUp, SubjectNameCheck::check);
+    return new CaseService(runner, queries, Casework::followUp);
   }
 
   private static boolean followUp(CommandContext context, CaseRow row, Assessment assessment) {
@@ -157,6 +157,10 @@ public class Casework {
 
   public MeetingService meetings() {
     return new MeetingService(runner, queries);
+  }
+
+  public ReferredTextService referredTexts() {
+    return new ReferredTextService(runner, queries);
   }
 
   public BusinessService business() {

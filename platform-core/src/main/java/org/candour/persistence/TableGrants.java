@@ -87,6 +87,7 @@ final class TableGrants {
     rights.put("own_note", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("minutes_text", Set.of("SELECT", "INSERT", "UPDATE", "DELETE"));
     rights.put("minutes_turn", Set.of("SELECT", "INSERT", "DELETE"));
+    rights.put("disclosure_task", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("comment_task", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("report_task", Set.of("SELECT", "INSERT", "DELETE"));
     rights.put("public_release", Set.of("SELECT", "INSERT", "DELETE"));

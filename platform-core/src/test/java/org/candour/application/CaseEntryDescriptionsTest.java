@@ -34,6 +34,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.EntryMetadata;
@@ -193,6 +194,7 @@ class CaseEntryDescriptionsTest {
       103 Findings linked to the course | Number linked: 1.
       104 Participant added
       105 Survey sent to the managers who had not answered
+      106 Possible personal details confirmed for sharing
       """;
 
   private static List<JournalEvent> events() {
@@ -351,7 +353,8 @@ class CaseEntryDescriptionsTest {
         new LearningEvent.LearningMeetingCancelled("r1", "e1"),
         new LearningEvent.CourseFindingsLinked("r1", List.of("f1")),
         new LearningEvent.ParticipantAdded("r1", Map.of()),
-        new LearningEvent.SurveySent("r1", SurveyAudience.MANAGERS));
+        new LearningEvent.SurveySent("r1", SurveyAudience.MANAGERS),
+        new DisclosureEvent.MatchesConfirmed(List.of(1L), List.of(), Map.of()));
   }
 
   private static Sitting sitting() {

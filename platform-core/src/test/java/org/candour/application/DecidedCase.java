@@ -99,7 +99,15 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
             .reference();
     at.onCase("manager", reference, done("request", Optional.empty(), Optional.empty()));
     at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
-    at.onCase("officer", reference, done("returns", Optional.of("police"), Optional.of("return")));
+    at.onCase(
+        "officer",
+        reference,
+        new ProgressCommand.DoStep(
+            "review-1",
+            "returns",
+            Optional.of("police"),
+            Optional.of("return"),
+            Map.of("note", new Value.Text("Seen twice."))));
     return reference;
   }
 

@@ -49,7 +49,7 @@ class RetentionCoverageTest {
 
   /** These go with the record that they, or the entry they refer to, belong to. */
   private static final String OF_ANY_RECORD =
-      "AppointmentEnded Corrected HoldLifted HoldPlaced ValuesErased";
+      "AppointmentEnded Corrected HoldLifted HoldPlaced MatchesConfirmed ValuesErased";
 
   /** An item raised for the next meeting joins the record of the first meeting that takes it. */
   private static final String OF_A_LATER_MEETING = "ItemRaised";
@@ -68,7 +68,10 @@ class RetentionCoverageTest {
       populationHash promise reading recommendation reference release restore review reviews role
       rule seat section server step subject supersededBy text to type""";
 
-  /** Typed text that is hashed into the journal. Each form tells the user to name no one. */
+  /**
+   * Typed text that is hashed into the journal. Each form tells the user to name no one. An
+   * organisation's is hashed only in entries of earlier releases.
+   */
   private static final String PERMANENT_TEXT =
       "DaysClosed.name OrganisationRecorded.location OrganisationRecorded.name SampleDrawn.seed"
           + " ScrutinySampleTaken.seed";

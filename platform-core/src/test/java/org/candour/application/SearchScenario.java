@@ -105,7 +105,12 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
     return done(
         casework()
             .minutes()
-            .execute(panel.who(person), "panel", meeting, command, CommandOptions.now()));
+            .execute(
+                panel.who(person),
+                "panel",
+                meeting,
+                command,
+                CommandOptions.now().confirmingMatches("The members know.")));
   }
 
   public AttachmentTarget atMeeting() {

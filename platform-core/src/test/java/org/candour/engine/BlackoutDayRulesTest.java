@@ -117,7 +117,7 @@ class BlackoutDayRulesTest {
   void move_when_the_event_turns_out_to_have_been_on_another_day() {
     CaseScenario known =
         story
-            .by(PeopleFixtures.OFFICER)
+            .by(PeopleFixtures.MANAGER)
             .does(fact("aware", new Value.Moment(on("Fri 6 Feb 2026"))));
 
     assertTrue(known.by(PeopleFixtures.DIRECTOR).does(done("visit")).last().effective());

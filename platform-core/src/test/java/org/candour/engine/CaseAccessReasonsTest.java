@@ -431,7 +431,8 @@ class CaseAccessReasonsTest {
               summary.facts(),
               summary.versions(),
               summary.types(),
-              Set.of(PeopleFixtures.INSPECTOR));
+              Set.of(PeopleFixtures.INSPECTOR),
+              person -> false);
       BodyFile bodyFile = sessions.bodyFile();
       BodyFile knowing =
           new BodyFile(

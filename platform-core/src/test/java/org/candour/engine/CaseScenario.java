@@ -276,7 +276,11 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
 
   static JournalEvent returns(String agency, String answer) {
     return new ProgressEvent.StepDone(
-        "r1", "returns", Optional.of(agency), Optional.of(answer), Map.of());
+        "r1",
+        "returns",
+        Optional.of(agency),
+        Optional.of(answer),
+        answer.equals("return") ? Map.of("note", new Value.Text("Seen twice.")) : Map.of());
   }
 
   public static DecisionEvent.DecisionMade decides(String option, Sitting sitting) {
@@ -403,5 +407,15 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   static Attendee guest(PersonId person) {
     return Attendee.guest(
         person, Optional.empty(), AttendanceClass.INVITEE, MeetingMode.IN_ROOM, "A guest");
+  }
+
+  /** A return to a step that has no questions of its own. */
+  static JournalEvent answersDefaultQuestion(String agency) {
+    return new ProgressEvent.StepDone(
+        "r1",
+        "returns",
+        Optional.of(agency),
+        Optional.of("return"),
+        Map.of("what-is-known", new Value.Text("Seen twice.")));
   }
 }

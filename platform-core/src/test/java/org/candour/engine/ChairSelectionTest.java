@@ -122,14 +122,14 @@ class ChairSelectionTest {
         CaseScenario decided =
             ready(CaseScenario.referred(blank, false))
                 .by(PeopleFixtures.MANAGER)
-                .does(decides("review", UNCHAIRED));
+                .does(decides("review", chairedBy(PeopleFixtures.NURSE, fullPanel())));
 
         assertTrue(decided.last().effective());
         assertTrue(
             decided
                 .flagged(EntryFlag.Kind.NOTE)
                 .contains(
-                    "Review Panel: No chair is recorded for this meeting. The chair for"
+                    "Review Panel: Member for icb cannot chair. The chair for"
                         + " this case is the Director of Children's Services."));
       }
     }

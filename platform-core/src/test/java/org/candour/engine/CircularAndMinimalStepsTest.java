@@ -101,7 +101,7 @@ class CircularAndMinimalStepsTest {
         StepStatus.State.MET,
         story
             .by(PeopleFixtures.OFFICER)
-            .does(CaseScenario.returns("police"))
+            .does(CaseScenario.answersDefaultQuestion("police"))
             .step("returns")
             .state());
   }

@@ -437,7 +437,7 @@ class CorrectionTest {
           CaseScenario.referred()
               .decided("review")
               .by(PeopleFixtures.MANAGER)
-              .does(corrects(FACTS, "abuse", yes()));
+              .does(corrects(FACTS, "abuse", new Value.NotKnown()));
 
       assertEquals(List.of(), other.assessment().findings());
     }

@@ -400,9 +400,9 @@ class EntryBasisTest {
     void that_may_be_in_the_future_or_before_the_referral_is_accepted() {
       CaseScenario story =
           CaseScenario.referred()
-              .by(PeopleFixtures.CLERK)
+              .by(PeopleFixtures.MANAGER)
               .does(fact("funeral", new Value.Moment(on("Fri 20 Mar 2026"))))
-              .by(PeopleFixtures.CLERK)
+              .by(PeopleFixtures.MANAGER)
               .does(fact("aware", new Value.Moment(on("Mon 5 Jan 2026"))));
 
       assertEquals(
@@ -414,7 +414,7 @@ class EntryBasisTest {
       assertEquals(
           1,
           CaseScenario.referred()
-              .by(PeopleFixtures.CLERK)
+              .by(PeopleFixtures.MANAGER)
               .isRefused(fact("aware", new Value.Moment(on("Fri 20 Mar 2026"))))
               .size());
     }
@@ -425,20 +425,22 @@ class EntryBasisTest {
           List.of("“The child died” must be yes, no or not known"),
           CaseScenario.messages(
               CaseScenario.referred()
-                  .by(PeopleFixtures.CLERK)
+                  .by(PeopleFixtures.MANAGER)
                   .isRefused(fact("died", new Value.Text("on Monday")))));
       assertEquals(
           List.of("“Kind of incident” must be one of: “injury”, “fire”"),
           CaseScenario.messages(
               CaseScenario.referred()
-                  .by(PeopleFixtures.CLERK)
+                  .by(PeopleFixtures.MANAGER)
                   .isRefused(fact("kind", new Value.Choice("flood")))));
     }
 
     @Test
     void may_always_be_recorded_as_unknown() {
       CaseScenario story =
-          CaseScenario.referred().by(PeopleFixtures.CLERK).does(fact("kind", new Value.NotKnown()));
+          CaseScenario.referred()
+              .by(PeopleFixtures.MANAGER)
+              .does(fact("kind", new Value.NotKnown()));
       assertEquals("Not known", story.assessment().facts().of("kind").words());
     }
   }
@@ -471,7 +473,7 @@ class EntryBasisTest {
       CaseScenario story =
           CaseScenario.referred()
               .on("Tue 2 Jun 2026 9:00")
-              .by(PeopleFixtures.CLERK)
+              .by(PeopleFixtures.MANAGER)
               .does(fact("died", no()));
 
       assertEquals(2, story.last().metadata().framework());

@@ -48,7 +48,7 @@ class EntryFlagPrivacyTest {
   void of_what_was_late_it_leaves_out_a_date_that_was_counted_from_a_personal_one() {
     CaseScenario late =
         CaseScenario.referredAfterADeath()
-            .by(PeopleFixtures.CLERK)
+            .by(PeopleFixtures.MANAGER)
             .does(fact("funeral", new Value.Moment(on("Tue 3 Mar 2026"))))
             .on("Mon 30 Mar 2026 9:00")
             .by(PeopleFixtures.DIRECTOR)

@@ -59,7 +59,7 @@ class EveryAgencyTest {
   }
 
   private static CaseScenario answers(CaseScenario story, PersonId who, String agency) {
-    return story.by(who).does(CaseScenario.returns(agency));
+    return story.by(who).does(CaseScenario.answersDefaultQuestion(agency));
   }
 
   @Test
@@ -107,7 +107,8 @@ class EveryAgencyTest {
     CaseScenario asked =
         owedBy(new Owner.EveryAgency(Optional.of("statutory"), "every statutory agency"));
     assertEquals(Set.of("agency:council", "agency:police", "agency:icb"), owing(asked));
-    List<Reason> refused = asked.by(PeopleFixtures.HEAD).isRefused(CaseScenario.returns("schools"));
+    List<Reason> refused =
+        asked.by(PeopleFixtures.HEAD).isRefused(CaseScenario.answersDefaultQuestion("schools"));
     assertEquals(
         "Northshire Schools has not been asked for a return in this review.",
         refused.get(0).says());
@@ -118,7 +119,9 @@ class EveryAgencyTest {
   @Test
   void is_answered_by_each_for_itself_alone() {
     List<Reason> refused =
-        owedBy(every()).by(PeopleFixtures.CLERK).isRefused(CaseScenario.returns("police"));
+        owedBy(every())
+            .by(PeopleFixtures.CLERK)
+            .isRefused(CaseScenario.answersDefaultQuestion("police"));
     assertEquals(Reason.Kind.AUTHORITY, refused.get(0).kind());
   }
 }

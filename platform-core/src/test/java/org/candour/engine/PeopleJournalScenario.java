@@ -169,6 +169,8 @@ record PeopleJournalScenario(
 
   static JournalEvent withdrawn(long place) {
     return new Corrected(
-        place, Corrected.WITHDRAWN, Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)));
+        place,
+        Corrected.WITHDRAWN,
+        Map.of(Corrected.WITHDRAWN, new Value.YesNo(true), "reason", new Value.Text("A mistake.")));
   }
 }

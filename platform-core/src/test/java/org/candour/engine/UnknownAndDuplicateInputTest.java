@@ -115,7 +115,7 @@ class UnknownAndDuplicateInputTest {
     void is_a_fact_and_the_nearest_one_is_named() {
       assertEquals(
           List.of("The policy has no fact called “dyed”. Did you mean “died”?"),
-          messages(story.by(PeopleFixtures.CLERK).isRefused(fact("dyed", no()))));
+          messages(story.by(PeopleFixtures.MANAGER).isRefused(fact("dyed", no()))));
     }
 
     @Test
@@ -123,7 +123,7 @@ class UnknownAndDuplicateInputTest {
       assertEquals(
           2,
           story
-              .by(PeopleFixtures.CLERK)
+              .by(PeopleFixtures.MANAGER)
               .isRefused(new ReviewEvent.FactsRecorded(Map.of("dyed", no(), "abused", no())))
               .size());
     }

@@ -30,7 +30,10 @@ class HomeListRepositoryTest {
 
     assertThat(of(db, new PersonId("nobody")))
         .containsExactlyInAnyOrder(
-            HomeList.ACCESS_REQUESTS, HomeList.SETUP_TASKS, HomeList.FAILED_MESSAGES);
+            HomeList.ACCESS_REQUESTS,
+            HomeList.DISCLOSURE_TASKS,
+            HomeList.SETUP_TASKS,
+            HomeList.FAILED_MESSAGES);
     assertThat(of(db, TestStore.SAM))
         .contains(
             HomeList.REPORT_TASKS,

@@ -47,18 +47,26 @@ class TenantKeysTest {
    * case.
    */
   private static final Map<String, String> NAMES_WITHOUT_REFERENCE =
-      Map.of(
-          "sign_in_session.person", "somebody signs in before any partnership is known",
-          "journal_entry.person", "who acted stays in the record, whoever is known today",
-          "reply.person", "whoever the sign-in named asks, also somebody who holds nothing",
-          "refusal.person", "the same",
-          "reading.person", "the same",
-          "sandbox_part.person", "whoever tries things is known in their partnership alone",
-          "case_action.person", "empty where the agency says who; it follows from the record",
-          "closing.person", "whoever runs the service is known in no partnership",
-          "refusal.subject",
-              "as it was asked for, which need not exist; nothing is looked up by it",
-          "reading.subject", "as it was asked for, which need not exist");
+      Map.ofEntries(
+          Map.entry("sign_in_session.person", "somebody signs in before any partnership is known"),
+          Map.entry(
+              "journal_entry.person", "who acted stays in the record, whoever is known today"),
+          Map.entry(
+              "reply.person", "whoever the sign-in named asks, also somebody who holds nothing"),
+          Map.entry("refusal.person", "the same"),
+          Map.entry("reading.person", "the same"),
+          Map.entry(
+              "sandbox_part.person", "whoever tries things is known in their partnership alone"),
+          Map.entry(
+              "case_action.person", "empty where the agency says who; it follows from the record"),
+          Map.entry("closing.person", "whoever runs the service is known in no partnership"),
+          Map.entry(
+              "refusal.subject",
+              "as it was asked for, which need not exist; nothing is looked up by it"),
+          Map.entry("reading.subject", "as it was asked for, which need not exist"),
+          Map.entry("disclosure_task.subject", "written before the first entry of a new journal"),
+          Map.entry("disclosure_task.case_id", "empty for a public meeting"),
+          Map.entry("disclosure_task.person", "empty for the business unit"));
 
   /** Recognises, by name, the columns that refer to a row of another table. */
   private static final Map<String, String> NAMES =

@@ -35,6 +35,7 @@ import org.candour.engine.documents.DocumentVersion;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.Strictness;
 
 /** Test fixture: a review in which the manager writes a report and the director signs it off. */
 final class DraftingCase {
@@ -122,7 +123,7 @@ final class DraftingCase {
                 new Actor(new PersonId(person), person),
                 EntryBasis.ACT,
                 Optional.empty(),
-                olderClient));
+                olderClient ? Strictness.LENIENT : Strictness.FULL));
     if (ruling instanceof Ruling.Refused refused) {
       return refused.reasons().stream().map(Reason::says).toList();
     }

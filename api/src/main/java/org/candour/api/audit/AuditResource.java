@@ -82,7 +82,7 @@ public class AuditResource {
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = callers.caller(partnership).who();
     AuditCommand command = AuditCommandParser.read(json);
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         casework.audits().execute(user, reference, command, options),

@@ -1,6 +1,7 @@
 package org.candour.api.business;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -62,6 +63,13 @@ public final class BusinessCommandParser {
               Map.entry(
                   "withdraw-entry",
                   json -> new BusinessCommand.WithdrawBusinessEntry(json.sequenceNumber("place"))),
+              Map.entry(
+                  "submit-meeting",
+                  json ->
+                      new BusinessCommand.SubmitMeeting(
+                          Optional.of(json.person("checker")),
+                          json.optionalNarrative("reason").orElse(""),
+                          json.flag("lookedAtUnchecked"))),
               Map.entry("publish-meeting", json -> new BusinessCommand.PublishMeeting(true)),
               Map.entry("unpublish-meeting", json -> new BusinessCommand.PublishMeeting(false))));
 

@@ -22,6 +22,7 @@ import org.candour.application.business.BusinessView;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
+import org.candour.application.publication.PublicationService;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the ordinary business of a meeting. */
@@ -38,6 +39,7 @@ public class BusinessResource {
 
   @Inject ApiCallerResolver callers;
   @Inject Casework casework;
+  @Inject PublicationService publications;
 
   @PathParam("partnership")
   String partnership = "";
@@ -64,14 +66,9 @@ public class BusinessResource {
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return RESPONSES.toResponse(
-        casework
-            .business()
-            .execute(
-                user,
-                body,
-                meeting,
-                command,
-                CommandOptionsParser.checkIfMatchPresent(command, options)));
+        publications
+            .ofMeeting(user, body, meeting)
+            .execute(command, CommandOptionsParser.checkIfMatchPresent(command, options)));
   }
 
   private BusinessView open() {

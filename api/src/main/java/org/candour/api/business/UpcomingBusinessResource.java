@@ -25,6 +25,7 @@ import org.candour.api.problem.ProblemException;
 import org.candour.application.Casework;
 import org.candour.application.business.UpcomingBusiness;
 import org.candour.application.command.BusinessCommand;
+import org.candour.application.command.CommandOptions;
 import org.candour.application.command.TenantUser;
 import org.candour.domain.time.EventTime;
 import org.candour.http.MaxBodySize;
@@ -56,11 +57,10 @@ public class UpcomingBusinessResource {
   public Response raise(JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = open().caller().who();
     BusinessCommand.AddItem command = BusinessCommandParser.addItem(json);
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework
-            .business()
-            .raise(user, body, command, new CommandOptionsParser(headers).idempotencyKeyOnly()),
+        casework.business().raise(user, body, command, options),
         Response.Status.OK,
         UpcomingResponse::of);
   }

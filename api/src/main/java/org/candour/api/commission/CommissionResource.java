@@ -65,7 +65,7 @@ public class CommissionResource {
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     CommissionCommand command =
         CommissionCommandParser.read(json, new JsonAnswerParser(questions), handOver);
-    CommandOptions options = new CommandOptionsParser(headers).parse(json).allowingGaps(false);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
         casework.commissions().execute(view.caseView().caller().who(), reference, command, options),

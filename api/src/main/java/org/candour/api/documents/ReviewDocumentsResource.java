@@ -61,7 +61,7 @@ public class ReviewDocumentsResource {
       @PathParam("document") String document, JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = callers.caller(partnership).who();
     CommentCommand command = CommentCommandParser.read(json, review, document);
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         casework.documents().execute(user, reference, command, options),

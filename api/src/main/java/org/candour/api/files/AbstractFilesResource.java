@@ -72,6 +72,7 @@ public abstract class AbstractFilesResource {
       AttachmentTarget target,
       @Nullable String name,
       @Nullable String replaces,
+      @Nullable String matchReason,
       InputStream content,
       HttpHeaders headers,
       UriInfo here)
@@ -80,7 +81,7 @@ public abstract class AbstractFilesResource {
     IncomingFile file = parseUpload(name, content, replaces, headers);
     return OutcomeResponses.createdWithoutETag(
         attachments.attach(
-            user, target, file, new CommandOptionsParser(headers).idempotencyKeyOnly()),
+            user, target, file, new CommandOptionsParser(headers).sharingFile(matchReason)),
         here,
         FileView::id,
         AttachmentResponse::of);

@@ -45,6 +45,7 @@ public class CaseFilesResource extends AbstractFilesResource {
       @QueryParam("agency") @Nullable String agency,
       @QueryParam("document") @Nullable String document,
       @QueryParam("replaces") @Nullable String replaces,
+      @QueryParam("matchReason") @Nullable String matchReason,
       InputStream content,
       @Context HttpHeaders headers,
       @Context UriInfo here)
@@ -55,7 +56,7 @@ public class CaseFilesResource extends AbstractFilesResource {
             stepKey(review, step),
             Optional.ofNullable(agency),
             Optional.ofNullable(document));
-    return upload(target, name, replaces, content, headers, here);
+    return upload(target, name, replaces, matchReason, content, headers, here);
   }
 
   private static Optional<ReviewStepKey> stepKey(@Nullable String review, @Nullable String step) {

@@ -45,10 +45,11 @@ public class ItemPapersResource extends AbstractFilesResource {
   public Response attach(
       @QueryParam("name") @Nullable String name,
       @QueryParam("replaces") @Nullable String replaces,
+      @QueryParam("matchReason") @Nullable String matchReason,
       InputStream content,
       @Context HttpHeaders headers,
       @Context UriInfo here)
       throws IOException {
-    return upload(target(), name, replaces, content, headers, here);
+    return upload(target(), name, replaces, matchReason, content, headers, here);
   }
 }

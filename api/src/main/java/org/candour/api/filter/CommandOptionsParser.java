@@ -3,6 +3,7 @@ package org.candour.api.filter;
 import jakarta.ws.rs.core.HttpHeaders;
 import java.time.LocalDate;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -20,7 +21,10 @@ import org.candour.application.command.DecisionCommand;
 import org.candour.application.command.ProgressCommand;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Strictness;
 import org.candour.http.IdempotencyKey;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Parses command options: the basis, event time and justification from the body, and the
@@ -40,8 +44,19 @@ public record CommandOptionsParser(HttpHeaders headers) {
   /** Parses the options from both body and headers. */
   public CommandOptions parse(JsonRequest json) {
     CommandOptions body = of(json);
+    if (body.basis() == EntryBasis.REPORT
+        && body.happened().isEmpty()
+        && strictness() == Strictness.FULL) {
+      throw InvalidRequestException.of("happened", "A past event needs a valid “happened”.");
+    }
     return new CommandOptions(
-        body.basis(), body.happened(), body.why(), ifMatch(), idempotencyKey(), allowsGaps());
+        body.basis(),
+        body.happened(),
+        body.why(),
+        ifMatch(),
+        idempotencyKey(),
+        strictness(),
+        body.matchReason());
   }
 
   /** Returns the options for an act done now, with only the idempotency key. */
@@ -52,16 +67,47 @@ public record CommandOptionsParser(HttpHeaders headers) {
         Optional.empty(),
         Optional.empty(),
         idempotencyKey(),
-        allowsGaps());
+        strictness(),
+        Optional.empty());
   }
 
   /**
-   * Returns whether the client names no API version, or one that predates the newer requirements.
+   * Returns the requirements for this request: the installation's choice, or else its API
+   * version's.
    */
-  public boolean allowsGaps() {
-    return header(ApiVersionFallbacks.HEADER)
-        .map(date -> LocalDate.parse(date).isBefore(ApiVersionFallbacks.DECEMBER_26))
-        .orElse(true);
+  public Strictness strictness() {
+    boolean strict =
+        ConfigProvider.getConfig()
+            .getOptionalValue("candour.api.strict", String.class)
+            .map(String::strip)
+            .filter("true"::equals)
+            .isPresent();
+    return strictness(
+        header(ApiVersionFallbacks.HEADER).map(LocalDate::parse).orElse(ApiVersionFallbacks.FIRST),
+        strict);
+  }
+
+  static Strictness strictness(LocalDate version, boolean strict) {
+    if (strict || version.isAfter(ApiVersionFallbacks.DECEMBER_26)) {
+      return Strictness.FULL;
+    }
+    return version.isBefore(ApiVersionFallbacks.DECEMBER_26)
+        ? Strictness.LENIENT
+        : Strictness.PARTIAL;
+  }
+
+  /** Returns the options for an act done now, whose text may be shared. */
+  public CommandOptions sharing(JsonRequest json) {
+    return idempotencyKeyOnly().confirmingMatches(matchReason(json).orElse(""));
+  }
+
+  public static Optional<String> matchReason(JsonRequest json) {
+    return json.optionalNarrative("matchReason").filter(reason -> !reason.isBlank());
+  }
+
+  /** The same for a request without a JSON body, which gives the reason in its query. */
+  public CommandOptions sharingFile(@Nullable String matchReason) {
+    return idempotencyKeyOnly().confirmingMatches(Objects.requireNonNullElse(matchReason, ""));
   }
 
   /** Parses the options from the body alone, with no ETag or idempotency key. */
@@ -69,7 +115,14 @@ public record CommandOptionsParser(HttpHeaders headers) {
     EntryBasis basis = json.optionalOneOf("basis", BASES).orElse(EntryBasis.ACT);
     Optional<EventTime> happened = json.optionalWhen("happened");
     Optional<String> why = json.optionalNarrative("why");
-    return new CommandOptions(basis, happened, why, Optional.empty(), Optional.empty());
+    return new CommandOptions(
+        basis,
+        happened,
+        why,
+        Optional.empty(),
+        Optional.empty(),
+        Strictness.FULL,
+        matchReason(json));
   }
 
   /** Rejects a command that needs optimistic locking if no {@code If-Match} was sent. */

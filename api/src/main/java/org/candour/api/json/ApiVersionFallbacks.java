@@ -18,6 +18,7 @@ import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.DutyEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.FamilyEvent;
@@ -265,6 +266,12 @@ public record ApiVersionFallbacks(Map<Object, Fallback> all) {
               Map.entry(
                   CommentEvent.CommentAnswered.class,
                   new Fallback(DECEMBER_26, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  DisclosureEvent.MatchesConfirmed.class,
+                  new Fallback(DECEMBER_30, ReviewEvent.FactsRecorded.class)),
+              Map.entry(
+                  BusinessEvent.MeetingSubmitted.class,
+                  new Fallback(DECEMBER_30, MeetingEvent.MeetingCalled.class)),
               Map.entry(ReadKind.ACTIONS, fallbackTo(ReadKind.CASE)),
               Map.entry(
                   BusinessEvent.ItemRaised.class,

@@ -58,7 +58,7 @@ public class CaseLearningResource {
     LearningCommand command =
         LearningCommandParser.read(
             json, config.getOptionalValue("candour.mail.host", String.class).isEmpty());
-    CommandOptions options = new CommandOptionsParser(headers).parse(json).allowingGaps(false);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
         casework.learning().execute(user, reference, command, options),

@@ -57,7 +57,7 @@ public class SharedNotesResource {
   public Response add(JsonRequest json, @Context HttpHeaders headers) {
     TenantUser user = callers.caller(partnership).who();
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         casework.sharedNotes().add(user, reference, command, options),

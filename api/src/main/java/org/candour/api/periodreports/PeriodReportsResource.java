@@ -8,6 +8,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -28,6 +29,7 @@ import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.jspecify.annotations.Nullable;
 
 /** REST endpoint for annual and highlight reports. One is started by opening its matter. */
 @Path("partnerships/{partnership}/reports")
@@ -100,7 +102,7 @@ public class PeriodReportsResource {
       @Context HttpHeaders headers) {
     TenantUser user = callers.caller(partnership).who();
     PeriodReportCommand command = PeriodReportCommandParser.read(json);
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return RESPONSES.toResponse(
         casework.periodReports().execute(user, new ReportKey(type, period), command, options));
@@ -109,11 +111,19 @@ public class PeriodReportsResource {
   @POST
   @Path(REPORT + "/submission")
   @Heavy
-  public Response send(@PathParam("register") String type, @PathParam("period") String period) {
+  public Response send(
+      @PathParam("register") String type,
+      @PathParam("period") String period,
+      @Context HttpHeaders headers,
+      @QueryParam("matchReason") @Nullable String matchReason) {
     return RESPONSES.toResponse(
         casework
             .periodReports()
-            .send(callers.caller(partnership).who(), new ReportKey(type, period), attachments));
+            .send(
+                callers.caller(partnership).who(),
+                new ReportKey(type, period),
+                attachments,
+                new CommandOptionsParser(headers).sharingFile(matchReason)));
   }
 
   @GET

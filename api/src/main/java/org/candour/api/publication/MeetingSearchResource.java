@@ -30,8 +30,10 @@ public class MeetingSearchResource {
       @PathParam("meeting") String meeting) {
     return new MeetingSearchResponse(
         publications
-            .searchMeeting(callers.tenantUser(partnership), body, meeting)
+            .ofMeeting(callers.tenantUser(partnership), body, meeting)
+            .view()
             .orElseThrow(ProblemException::notFound)
+            .search()
             .parts()
             .stream()
             .map(PublicationResponse.SearchResponse::of)

@@ -12,7 +12,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import java.util.Optional;
 import org.candour.api.filter.ApiCallerResolver;
 import org.candour.api.filter.CommandOptionsParser;
 import org.candour.api.filter.OutcomeResponses;
@@ -58,12 +57,8 @@ public class PublicationResource {
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
     Caller caller = callers.caller(partnership);
     PublicationCommand command = PublicationCommandParser.read(json, caller.framework());
-    CommandOptions body = CommandOptionsParser.of(json);
-    Optional<String> key = new CommandOptionsParser(headers).idempotencyKeyOnly().key();
+    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
-    // No older client knows this route, so every requirement applies.
-    CommandOptions options =
-        new CommandOptions(body.basis(), body.happened(), body.why(), Optional.empty(), key);
     return OutcomeResponses.withoutETag(
         publications.execute(caller.who(), reference, command, options),
         Response.Status.OK,

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
 import org.candour.application.cases.CaseView;
-import org.candour.application.publication.IdentifierKind;
+import org.candour.application.identifiers.IdentifierKind;
 import org.candour.application.publication.PublicationView;
 import org.candour.application.publication.ReleaseSearch;
 import org.candour.application.publication.ReleaseView;
@@ -77,7 +77,8 @@ public record PublicationResponse(
                           draft.summary(),
                           draft.reviewer(),
                           draft.editionNote(),
-                          draft.themes())),
+                          draft.themes(),
+                          draft.otherNames())),
           release.problems().stream().map(Reason::says).toList(),
           release.search().map(search -> search.parts().stream().map(SearchResponse::of).toList()),
           release
@@ -123,7 +124,8 @@ public record PublicationResponse(
       String summary,
       String reviewer,
       String editionNote,
-      List<String> themes) {}
+      List<String> themes,
+      String otherNames) {}
 
   /** The details of one kind that were searched for. */
   public record SoughtResponse(IdentifierKind kind, List<String> details) {}

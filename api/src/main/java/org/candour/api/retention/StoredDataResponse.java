@@ -3,6 +3,7 @@ package org.candour.api.retention;
 import java.util.List;
 import java.util.Optional;
 import org.candour.api.json.JsonResponse;
+import org.candour.application.copies.Copy;
 import org.candour.application.erasure.ErasureImpact;
 import org.candour.application.erasure.StoredData;
 
@@ -21,16 +22,23 @@ public record StoredDataResponse(
       DraftCounts privateNotes,
       DraftCounts draftMinutes,
       int packFiles,
-      int savedForms) {
+      int savedForms,
+      List<CopyResponse> copies) {
     static ImpactResponse of(ErasureImpact impact) {
       return new ImpactResponse(
           DraftCounts.of(impact.draftReturns()),
           DraftCounts.of(impact.privateNotes()),
           DraftCounts.of(impact.draftMinutes()),
           impact.packFiles(),
-          impact.savedForms());
+          impact.savedForms(),
+          impact.copies().stream()
+              .map(copy -> new CopyResponse(copy.label(), copy.fate()))
+              .toList());
     }
   }
+
+  /** A copy of what is erased, and what happens to it. */
+  public record CopyResponse(String label, Copy.Fate fate) {}
 
   /** What happens to the drafts of one kind. */
   public record DraftCounts(int deleted, int redacted, int kept) {

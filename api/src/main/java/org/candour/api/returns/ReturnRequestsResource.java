@@ -84,7 +84,8 @@ public class ReturnRequestsResource {
             json.optionalNarrative("why"),
             Optional.empty(),
             new CommandOptionsParser(headers).idempotencyKeyOnly().key(),
-            new CommandOptionsParser(headers).allowsGaps());
+            new CommandOptionsParser(headers).strictness(),
+            CommandOptionsParser.matchReason(json));
     json.validate();
     return OutcomeResponses.withoutETag(
         casework.returnRequests().execute(user, reference, command, options),

@@ -80,7 +80,7 @@ public class ScrutinyAuditsResource {
   public Response write(
       @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
     ScrutinyAuditCommand command = ScrutinyAuditCommandParser.read(json, audit(reference).type());
-    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
         audits().execute(user(), reference, command, options),

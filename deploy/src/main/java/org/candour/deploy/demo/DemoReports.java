@@ -91,8 +91,19 @@ public class DemoReports {
         command ->
             DemoScriptRunner.requireSuccess(
                 reports.execute(unit, key, command, CommandOptions.now())));
+    for (Map.Entry<String, JsonNode> section : report.path("written by").properties()) {
+      TenantUser author =
+          new TenantUser(unit.partnership(), new PersonId(section.getValue().asText()));
+      DemoScriptRunner.requireSuccess(
+          reports.execute(
+              author,
+              key,
+              new PeriodReportCommand.WriteSection(
+                  section.getKey(), texts.path(section.getKey()).asText(), 0),
+              CommandOptions.now()));
+    }
     if (report.path("sent").asBoolean()) {
-      DemoScriptRunner.requireSuccess(reports.send(unit, key, attachments));
+      DemoScriptRunner.requireSuccess(reports.send(unit, key, attachments, CommandOptions.now()));
     }
   }
 }

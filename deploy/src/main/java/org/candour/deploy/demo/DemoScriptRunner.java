@@ -240,6 +240,20 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     BusinessCommand command = BusinessCommandParser.read(json);
     CommandOptions options = CommandOptionsParser.of(json);
     json.validate();
+    if (command instanceof BusinessCommand.SubmitMeeting
+        || command instanceof BusinessCommand.PublishMeeting) {
+      actions
+          .files()
+          .releases()
+          .ifPresent(
+              releases ->
+                  requireSuccess(
+                      releases
+                          .publications()
+                          .ofMeeting(user, of.body(), of.meeting())
+                          .execute(command, options)));
+      return;
+    }
     BusinessView view =
         requireSuccess(
             casework.business().execute(user, of.body(), of.meeting(), command, options));

@@ -15,6 +15,7 @@ public final class SettingNames {
       Set.of(
           "candour.address",
           "candour.address.public",
+          "candour.api.strict",
           "candour.backups.before-upgrade",
           "candour.backups.kept",
           "candour.callbacks.inside",

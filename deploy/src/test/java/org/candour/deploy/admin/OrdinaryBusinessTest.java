@@ -47,10 +47,9 @@ import org.candour.application.files.IncomingFile;
 import org.candour.application.minutes.MinutesPaper;
 import org.candour.application.minutes.MinutesPart;
 import org.candour.application.minutes.MinutesView;
-import org.candour.application.publication.IdentifierMatch;
+import org.candour.application.publication.MeetingPublisher;
 import org.candour.application.publication.PublicPageService;
 import org.candour.application.publication.PublicationService;
-import org.candour.application.publication.ReleaseSearch;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.search.SearchResults;
 import org.candour.application.store.publication.ReleaseRow;
@@ -68,6 +67,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,12 +88,11 @@ class OrdinaryBusinessTest {
   private static final Optional<String> FINANCIAL = Optional.of("financial");
   private static final ReferenceDataCache CACHE = new ReferenceDataCache(InstallationFixture.TEXTS);
 
-  private static final ByteString KEY = ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH]);
-
   private static InstallationFixture installation;
   private static Casework casework;
   private static AttachmentService files;
   private static PublicPageService publicPage;
+  private static PublicationService publications;
   private static int year = 2027;
   private static Instant now = Instant.parse("2027-01-04T09:00:00Z");
 
@@ -130,6 +129,12 @@ class OrdinaryBusinessTest {
             installation.store(),
             CACHE,
             clock,
+            FileStorageConfig.of(FileKeys.read(installation.filesKey())));
+    publications =
+        new PublicationService(
+            installation.store(),
+            CACHE,
+            () -> now,
             FileStorageConfig.of(FileKeys.read(installation.filesKey())));
     publicPage =
         new PublicPageService(
@@ -489,10 +494,9 @@ class OrdinaryBusinessTest {
         casework.business().preview(who("clerk"), CSP, meeting).orElseThrow().release().id();
     done(publicPage.turn(who("clerk"), true));
     assertThat(publicPage.release(MK, id).orElseThrow().releases()).isEmpty();
-    assertThat(refused(by("chair", new BusinessCommand.PublishMeeting(true))))
-        .contains("Only the business unit");
+    assertThat(refused(publish("chair", Strictness.PARTIAL))).contains("Only the business unit");
 
-    done(by("clerk", new BusinessCommand.PublishMeeting(true)));
+    done(publish("clerk", Strictness.PARTIAL));
     add("Late item", Optional.empty());
     assertThat(published(id).toString())
         .contains("Wardens", "Why wardens?", "exempt items")
@@ -525,10 +529,10 @@ class OrdinaryBusinessTest {
             .sent()
             .orElseThrow()
             .place();
-    done(by("clerk", new BusinessCommand.PublishMeeting(true)));
+    done(publish("clerk", Strictness.PARTIAL));
     assertThat(published(id).summary()).doesNotContain("lively", "Motion");
     minute("chair", new MinutesCommand.AnswerMinutes(sent, true, ""));
-    done(by("clerk", new BusinessCommand.PublishMeeting(true)));
+    done(publish("clerk", Strictness.PARTIAL));
     assertThat(published(id).summary())
         .contains("A lively debate.", "Motion carried", "Against: Fire and rescue; Probation")
         .doesNotContain("Private words");
@@ -637,22 +641,43 @@ class OrdinaryBusinessTest {
         .doesNotContain("No calls.");
   }
 
-  @Test
-  void the_public_part_is_searched_for_the_cases_on_the_bodys_agendas() {
-    onCase(
-        refer(),
-        new ProgressCommand.DoStep(
-            "review-1", "referral-form", Optional.empty(), Optional.empty(), Map.of()));
-    add("What we learned from Sam Test", Optional.empty());
-    PublicationService publications =
-        new PublicationService(
-            installation.store(), CACHE, () -> now, FileStorageConfig.of(new FileKeys(KEY)));
+  private MeetingPublisher publisher(String person) {
+    return publications.ofMeeting(who(person), CSP, meeting);
+  }
 
-    assertThat(publications.searchMeeting(who("clerk"), CSP, meeting).orElseThrow().parts())
-        .flatExtracting(ReleaseSearch.Part::matches)
-        .extracting(IdentifierMatch::found)
-        .containsExactly("Sam Test");
-    assertThat(publications.searchMeeting(who("chair"), CSP, meeting)).isEmpty();
+  private Outcome<BusinessView> submit(String checker, String reason) {
+    return publisher("clerk")
+        .execute(
+            new BusinessCommand.SubmitMeeting(Optional.of(new PersonId(checker)), reason, true),
+            CommandOptions.now());
+  }
+
+  private Outcome<BusinessView> publish(String person, Strictness strictness) {
+    return publisher(person)
+        .execute(new BusinessCommand.PublishMeeting(true), CommandOptions.now().with(strictness));
+  }
+
+  @Test
+  void the_public_part_takes_a_reason_for_each_match_and_a_second_person() {
+    assertThat(refused(publish("clerk", Strictness.FULL))).contains("A second person");
+    add("What we learned from " + refer(), Optional.empty());
+    assertThat(publisher("clerk").view().orElseThrow().search().matches()).isOne();
+    assertThat(publisher("chair").view()).isEmpty();
+    assertThat(refused(publish("clerk", Strictness.LENIENT))).contains("found details");
+    assertThat(refused(submit("clerk", "It is in the news."))).contains("another member");
+    assertThat(refused(submit("contact", "It is in the news."))).contains("another member");
+    assertThat(refused(submit("fire", ""))).contains("why the details");
+
+    done(submit("fire", "It is in the news."));
+    assertThat(publisher("fire").view().orElseThrow().search().matches())
+        .as("a closed case")
+        .isZero();
+    add("Added afterwards", Optional.empty());
+    assertThat(refused(publish("fire", Strictness.FULL))).contains("has changed");
+
+    done(submit("fire", "It is in the news."));
+    assertThat(done(publish("fire", Strictness.FULL)).published()).isPresent();
+    done(by("clerk", new BusinessCommand.PublishMeeting(false)));
   }
 
   private static void onCase(String reference, CaseCommand command) {

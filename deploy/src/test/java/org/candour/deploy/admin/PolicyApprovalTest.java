@@ -1,5 +1,6 @@
 package org.candour.deploy.admin;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.admin.PolicyEditingFixture.ANN;
 import static org.candour.deploy.admin.PolicyEditingFixture.BEN;
 import static org.candour.deploy.admin.PolicyEditingFixture.CAT;
@@ -122,6 +123,8 @@ class PolicyApprovalTest {
     DraftView draft = office.renamed();
     String past = refused(office.sent(draft, LocalDate.of(2026, 12, 20)));
     assertTrue(past.contains("must be today or later"), past);
+    assertThat(refused(office.sent(draft, LocalDate.of(2030, 1, 7))))
+        .contains("within the next 2 years");
     VersionView first = done(office.sent(draft, LocalDate.of(2027, 2, 1)));
     done(
         office.version(

@@ -114,8 +114,7 @@ class DependencyDirectionTest {
         .and()
         .resideOutsideOfPackage("org.candour.application.people") // starts a partnership's journal
         .and()
-        .doNotHaveSimpleName(
-            "RestoreEntryWriter") // a database restore is recorded without the engine
+        .doNotHaveSimpleName("ServiceEntries") // WaysOutTest lists its callers
         .should()
         .callConstructor(JournalWriter.class, PartnershipId.class, Store.Tx.class, Instant.class)
         .check(CORE);

@@ -144,6 +144,8 @@ enum Canary {
   STREAM_LINK(OVERSIGHT.and(VISITOR)),
   EXEMPT_ITEM(OVERSIGHT),
   UNPUBLISHED_ITEM(OVERSIGHT),
+  MEETING_MATCH_REASON(only(), OVERSIGHT),
+  SHARING_REASON(OVERSIGHT),
 
   // An audit. Its reader sits on a group that receives the findings, and does not lead it
   AUDIT_QUESTION(OVERSIGHT.and(RESPONDENT, DRAFTER, MATTER_READER)),

@@ -96,6 +96,10 @@ record CanaryBusiness(CanaryCase subject) {
     subject.post(UNIT, subject.api() + "/public-page", "{'turn': 'on'}");
     subject.post(UNIT, entries, "{'do': 'publish-meeting'}");
     addItem(business, Canary.UNPUBLISHED_ITEM, inPublic);
+    subject.post(
+        UNIT,
+        entries,
+        "{'do': 'submit-meeting', 'checker': 'martin-ellery', 'reason': '$MEETING_MATCH_REASON', 'lookedAtUnchecked': true}");
   }
 
   /** Opens a task group that lists the case, and gives its members no access to it. */

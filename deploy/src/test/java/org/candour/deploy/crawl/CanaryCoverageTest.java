@@ -115,6 +115,8 @@ class CanaryCoverageTest {
               Canary.RELEASE_TEXT,
               "PrepareRelease ReleasePrepared PublishRelease ReleasePublished"),
           Map.entry(Canary.MATCH_REASON, "SubmitRelease ReleaseSubmitted"),
+          Map.entry(Canary.SHARING_REASON, "ConfirmMatches MatchesConfirmed"),
+          Map.entry(Canary.MEETING_MATCH_REASON, "SubmitMeeting MeetingSubmitted"),
           Map.entry(
               Canary.RELEASE_REASON,
               "ReturnRelease ReleaseReturned WithdrawRelease ReleaseWithdrawn"),

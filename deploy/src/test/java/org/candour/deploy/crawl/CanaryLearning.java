@@ -16,7 +16,8 @@ record CanaryLearning(CanaryCase subject) {
   void findingAndEvent() {
     onCase(
         subject.caseUrl(),
-        "'record-finding', 'text': '$FINDING', 'themes': ['neglect'], 'namesChecked': true");
+        "'record-finding', 'text': '$FINDING %s', 'themes': ['neglect'], 'matchReason': '$SHARING_REASON'",
+        subject.caseUrl().replaceAll(".*/", ""));
     for (String agency : subject.ids("agency of " + Role.RESPONDENT).stream().limit(1).toList()) {
       String id =
           onCase(

@@ -41,6 +41,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.assessment.MatterAnswers;
+import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
@@ -246,7 +247,7 @@ class MattersTest {
                     Optional.of("org-1"),
                     Optional.empty(),
                     Map.of("self-assessment", text())),
-                NOW.allowingGaps(true)));
+                NOW.with(Strictness.LENIENT)));
     assertThat(isOwed("section-11")).isTrue();
 
     String meeting =

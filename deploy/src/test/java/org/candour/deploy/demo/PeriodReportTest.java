@@ -31,6 +31,8 @@ import org.candour.application.command.PersonCommand;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.TenantUser;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.FileView;
 import org.candour.application.journal.Redactor;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.periodreports.PeriodReportService;
@@ -158,7 +160,7 @@ class PeriodReportTest {
             "[Review 2, Discretionary Safeguarding Adult Review, January 2020]",
             "[Review 1, Agree a protocol.");
     assertThat(page(view(DUDLEY, new ReportKey("partnership-annual-report", "2019-04"))))
-        .contains("imported reviews has not been searched for names");
+        .contains("imported reviews has not been searched for the names");
   }
 
   @Test
@@ -192,7 +194,7 @@ class PeriodReportTest {
                     Optional.empty(),
                     Optional.of("Write to the family of " + name + "."),
                     List.of()),
-                NOW));
+                NOW.confirmingMatches("The owner needs the name.")));
     List<ActionPlan.Recommendation> made =
         casework.cases().view(MK, reference).orElseThrow().assessment().plan().recommendations();
     done(
@@ -291,10 +293,13 @@ class PeriodReportTest {
   void is_frozen_when_sent_and_notes_later_differences() {
     fixture.importReviews(KENT, 6, "rapid-review", "alternative", LocalDate.of(2021, 5, 4));
     ReportKey key = start(KENT, "partners-yearly-report", "2021-04");
-    assertThat(refusal(reports.send(KENT, key, fixture.attachments)))
+    assertThat(refusal(reports.send(KENT, key, fixture.attachments, CommandOptions.now())))
         .contains("Write the section “Independent scrutiny”");
     writeAll(KENT, key);
-    String reference = done(reports.send(KENT, key, fixture.attachments)).reference().orElseThrow();
+    String reference =
+        done(reports.send(KENT, key, fixture.attachments, CommandOptions.now()))
+            .reference()
+            .orElseThrow();
     assertThat(refusal(write(KENT, key, "reforms", "More.", 0))).contains("sent for approval");
 
     fixture.importReviews(KENT, 1, "rapid-review", "alternative", LocalDate.of(2021, 6, 1));
@@ -312,7 +317,9 @@ class PeriodReportTest {
                 new DecisionCommand.Decide(REVIEW, "approval", "amend", Map.of()),
                 NOW));
     assertThat(rows(view(KENT, key), "incidents--referrals")).contains("Received 7");
-    assertThat(done(reports.send(KENT, key, fixture.attachments)).differences()).isEmpty();
+    assertThat(
+            done(reports.send(KENT, key, fixture.attachments, CommandOptions.now())).differences())
+        .isEmpty();
     done(
         casework
             .cases()
@@ -340,7 +347,7 @@ class PeriodReportTest {
             .findFirst()
             .orElseThrow();
     writeAll(MK, key);
-    done(reports.send(MK, key, fixture.attachments));
+    done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
     casework.erasureCleanup().run(MK.partnership());
     assertThat(page(view(MK, key))).doesNotContain(Redactor.MARKER);
 
@@ -402,7 +409,7 @@ class PeriodReportTest {
                     Optional.empty())));
     ReportKey key = start(MK, "delivery-highlight-report", "2026-04");
     writeAll(MK, key);
-    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments));
+    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
     assertThat(sent.differences()).isEmpty();
     assertThat(page(sent)).contains("Audit the $1 ward");
 
@@ -420,7 +427,15 @@ class PeriodReportTest {
         casework
             .cases()
             .execute(MK, reference, new ErasureCommand.Erase(answers, "A mistake."), NOW));
-    casework.erasureCleanup().run(MK.partnership());
+    assertThat(
+            fixture
+                .attachments
+                .list(MK, new AttachmentTarget.InCase(sent.reference().orElseThrow()))
+                .orElseThrow()
+                .files())
+        .as("the stored PDF")
+        .isNotEmpty()
+        .noneMatch(file -> file.state() == FileView.State.OPENS);
 
     assertThat(page(view(MK, key))).contains(Redactor.MARKER).doesNotContain("Audit the $1");
     assertThat(
@@ -490,7 +505,7 @@ class PeriodReportTest {
     fixture.importReviews(MK, 1, "adult-rapid-review", "sar", LocalDate.of(2008, 5, 6));
     ReportKey key = start(MK, ANNUAL, "2008-04");
 
-    assertThat(refusal(reports.send(DELIVERY, key, fixture.attachments)))
+    assertThat(refusal(reports.send(DELIVERY, key, fixture.attachments, CommandOptions.now())))
         .contains("would be incomplete");
   }
 
@@ -498,7 +513,7 @@ class PeriodReportTest {
   void a_highlight_report_goes_to_the_partnership_and_says_none_for_a_quiet_quarter() {
     ReportKey key = start(MK, "delivery-highlight-report", "2005-07");
     writeAll(DELIVERY, key);
-    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments));
+    PeriodReportView sent = done(reports.send(MK, key, fixture.attachments, CommandOptions.now()));
 
     assertThat(page(sent))
         .contains(
@@ -541,7 +556,7 @@ class PeriodReportTest {
     assertThat(reports.paper(MK, key).orElseThrow().toString())
         .contains("[All, fewer than 5]")
         .doesNotContain("Infection", "No modifiable");
-    assertThat(refusal(reports.send(MK, key, fixture.attachments)))
+    assertThat(refusal(reports.send(MK, key, fixture.attachments, CommandOptions.now())))
         .contains(
             "Themes in child deaths", "last year's actions", "Recommendations for future work");
   }
@@ -636,9 +651,22 @@ class PeriodReportTest {
   }
 
   private static void writeAll(TenantUser user, ReportKey key) {
-    view(user, key).sections().stream()
-        .filter(PeriodReportView.Section::isMissing)
-        .forEach(section -> done(write(user, key, section.id(), "Work went on.", 0)));
+    for (PeriodReportView.Section section : view(user, key).sections()) {
+      if (section.isMissing() && section.canWrite()) {
+        done(write(user, key, section.id(), "Work went on.", 0));
+      } else if (section.isMissing()) {
+        assertThat(refusal(write(user, key, section.id(), "All is well.", 0)))
+            .contains("Only the scrutineer");
+        done(
+            write(
+                user(user.partnership().value(), "imran-qureshi"),
+                key,
+                section.id(),
+                "Work went on.",
+                0));
+        assertThat(page(view(user, key))).contains("Written by Imran Qureshi.");
+      }
+    }
   }
 
   private static PeriodReportView view(TenantUser user, ReportKey key) {

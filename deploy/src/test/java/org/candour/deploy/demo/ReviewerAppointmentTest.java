@@ -59,6 +59,7 @@ import org.candour.engine.commission.Candidate;
 import org.candour.engine.commission.Commission;
 import org.candour.engine.commission.Costs;
 import org.candour.engine.documents.Gaps;
+import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -412,7 +413,7 @@ class ReviewerAppointmentTest {
     DemoScriptRunner.requireSuccess(
         casework
             .cases()
-            .execute(MANAGER, reference, tick, CommandOptions.now().allowingGaps(true)));
+            .execute(MANAGER, reference, tick, CommandOptions.now().with(Strictness.LENIENT)));
     assertThat(gaps()).contains(Commission.UNNAMED);
     assertThat(casework.cases().view(REVIEWER, reference)).isEmpty();
 

@@ -16,15 +16,19 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.DecisionCommand;
 import org.candour.application.command.FamilyCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.ReviewCommand;
-import org.candour.application.publication.IdentifierMatch;
+import org.candour.application.figures.FullReviews;
+import org.candour.application.identifiers.CaseIdentifiers;
+import org.candour.application.identifiers.IdentifierMatch;
 import org.candour.application.publication.ReleaseSearch;
 import org.candour.application.retention.RetainedRecordId;
 import org.candour.application.store.publication.ReleaseRow;
+import org.candour.application.summary.ReviewSummaryQuery;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.document.inspect.TextLocation;
 import org.candour.domain.criteria.Value;
@@ -32,10 +36,12 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.documents.Gaps;
 import org.candour.engine.publication.PublicationChecklist;
 import org.candour.engine.reports.ReportTask;
+import org.candour.engine.validation.Strictness;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -219,7 +225,7 @@ class PublicationTest {
     ReleaseSearch search = review.release().search().orElseThrow();
     assertThat(search.matches()).isEqualTo(1);
     assertThat(search.searchedFor())
-        .flatMap(ReleaseSearch.Sought::details)
+        .flatMap(CaseIdentifiers.Sought::details)
         .contains("Dai Pugh", "Neenee", "Nia Alder", "10 June 2019", "Millbrook Primary School");
   }
 
@@ -379,7 +385,7 @@ class PublicationTest {
         .contains("completed by publishing");
     done(
         review.record(
-            "mo", PublishingCase.step(STEP, UNTIL), CommandOptions.now().allowingGaps(true)));
+            "mo", PublishingCase.step(STEP, UNTIL), CommandOptions.now().with(Strictness.LENIENT)));
     assertThat(gaps()).containsExactly(Gaps.WITHOUT_RELEASE);
 
     review.confirmed("Child A", report);
@@ -414,5 +420,30 @@ class PublicationTest {
                 .orElseThrow()
                 .releases())
         .isEmpty();
+  }
+
+  @Test
+  void a_review_whose_report_is_missing_is_not_counted_as_concluded() {
+    CommandOptions lenient = CommandOptions.now().with(Strictness.LENIENT);
+    done(review.record("mo", PublishingCase.step("write", Map.of()), lenient));
+    CaseView signed =
+        done(
+            review.record(
+                "dee", new DecisionCommand.Decide(REVIEW, "sign", "whole", Map.of()), lenient));
+
+    ReviewStatus status = signed.assessment().reviews().get(0);
+    assertThat(status.withoutReport()).containsExactly("sign");
+    assertThat(
+            review
+                .casework
+                .cases()
+                .queries()
+                .read(review.who("mo"), request -> new ReviewSummaryQuery(request).read().counted())
+                .orElseThrow())
+        .singleElement()
+        .matches(summary -> FullReviews.concluded(summary).isEmpty());
+
+    review.attachReport("Child A was seven.");
+    assertThat(review.release().review().withoutReport()).isEmpty();
   }
 }

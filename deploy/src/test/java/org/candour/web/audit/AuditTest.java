@@ -61,6 +61,7 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.audit.AuditAnswer;
 import org.candour.engine.audit.AuditFields;
 import org.candour.engine.audit.AuditSubject;
+import org.candour.engine.validation.Strictness;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Page;
 import org.candour.web.common.TemplateRenderer;
@@ -436,7 +437,7 @@ class AuditTest {
     assertThat(refusal(casework.cases().execute(SCHOOLS, audit, tick, NOW)))
         .contains("answering the audit’s questions");
     assertThat(
-            done(casework.cases().execute(SCHOOLS, audit, tick, NOW.allowingGaps(true)))
+            done(casework.cases().execute(SCHOOLS, audit, tick, NOW.with(Strictness.LENIENT)))
                 .history()
                 .toString())
         .contains("Recorded without answers");
@@ -479,7 +480,7 @@ class AuditTest {
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty())
-                            .allowingGaps(true))))
+                            .with(Strictness.LENIENT))))
         .contains("“Tilly Zebrowski”");
     NoteCommand.AddCaseNote note = new NoteCommand.AddCaseNote("Tilly Zebrowski moved school.");
     assertThat(refusal(casework.sharedNotes().add(UNIT, audit, note, CommandOptions.now())))
@@ -499,18 +500,20 @@ class AuditTest {
                 new FormData(typed),
                 List.of(FieldError.input("answer-impact", "Check it"))));
     assertThat(page.text()).contains("Write “Subject 1” rather than a name");
-    assertThat(page.select("#names-checked")).hasSize(1);
     done(
-        execute(
-            SCHOOLS,
-            audit,
-            new AnswerAudit(
-                "education",
-                FIRST,
-                List.of(given("impact", "Nurse Tilly visits.", "")),
-                true,
-                true,
-                true)));
+        casework
+            .audits()
+            .execute(
+                SCHOOLS,
+                audit,
+                new AnswerAudit(
+                    "education",
+                    FIRST,
+                    List.of(given("impact", "Nurse Tilly visits.", "")),
+                    true,
+                    true,
+                    true),
+                NOW.with(Strictness.PARTIAL)));
   }
 
   @Test

@@ -12,7 +12,6 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AuditCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
-import org.candour.application.publication.NameCheck;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.RollbackException;
@@ -157,10 +156,7 @@ record AuditCommandHandler(
                   : given);
     }
     if (command.send()) {
-      send(form, answers);
-      if (!command.namesChecked()) {
-        checkNames(form, answers);
-      }
+      send(form, answers, command.namesChecked());
       forms.deleteDraft(command.agency(), command.subject());
     } else if (form.agency().own() && form.isEditable()) {
       forms.saveDraft(form, answers);
@@ -171,33 +167,8 @@ record AuditCommandHandler(
     }
   }
 
-  /** Members who know the subjects only by number read the answers. */
-  private void checkNames(AuditFormView form, Map<String, AuditAnswer> answers) {
-    List<Reason> reasons = new ArrayList<>();
-    for (AuditQuestion question : view.audit().questions()) {
-      AuditAnswer given = answers.getOrDefault(question.id(), AuditAnswer.BLANK);
-      boolean typed = question.kind() == AuditQuestion.Kind.OPEN && !given.hasNoInformation();
-      List<String> found =
-          NameCheck.subjectMatches(
-              view.caseView(),
-              String.join(
-                  "\n", typed ? given.answer() : "", given.evidence(), given.improvement()));
-      if (!found.isEmpty()) {
-        reasons.add(
-            NameCheck.reason(question.id(), found)
-                .withRemedy(
-                    "Write “"
-                        + form.subject().label()
-                        + "” instead, or confirm that these words identify no one."));
-      }
-    }
-    if (!reasons.isEmpty()) {
-      throw new RollbackException(new Outcome.Refused<>(reasons));
-    }
-  }
-
   /** The last form completes the agency's return. What the business unit enters is a report. */
-  private void send(AuditFormView form, Map<String, AuditAnswer> answers) {
+  private void send(AuditFormView form, Map<String, AuditAnswer> answers, boolean namesChecked) {
     String review = view.review().review();
     String agency = form.agency().id();
     List<JournalEvent> events = new ArrayList<>();
@@ -218,12 +189,10 @@ record AuditCommandHandler(
               Map.of()));
     }
     CommandOptions options =
-        new CommandOptions(
-            context.caller().inBusinessUnit() ? EntryBasis.REPORT : EntryBasis.ACT,
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty(),
-            Optional.empty());
+        context
+            .terms()
+            .withNamesChecked(namesChecked)
+            .forFollowUp(context.caller().inBusinessUnit() ? EntryBasis.REPORT : EntryBasis.ACT);
     new CaseCommandHandler(new CommandContext(context.request(), options))
         .append(opened.row(), opened.journal(), events);
   }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.copies.ReportQuotations;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;

@@ -7,19 +7,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.journal.JournalWriter;
-import org.candour.application.people.InitialAppointmentService;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.PartnershipData;
-import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.request.ServiceEntries;
 import org.candour.application.store.Ids;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredEntry;
 import org.candour.domain.criteria.Value;
-import org.candour.domain.framework.Framework;
-import org.candour.domain.framework.FrameworkHistory;
-import org.candour.domain.journal.EntryBasis;
-import org.candour.domain.journal.EntryMetadata;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.ErasureEvent.ValuesErased;
 import org.candour.domain.journal.JournalEntry;
@@ -27,13 +21,10 @@ import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
 import org.candour.domain.journal.RetentionEvent.RetentionEnded;
-import org.candour.domain.journal.Verdict;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
-import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.retention.RetentionStatus;
 
 /**
@@ -67,7 +58,8 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
       toRecord.add(restored);
     }
     if (!toRecord.isEmpty()) {
-      append(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p), own, toRecord);
+      entries()
+          .append(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p), own, toRecord);
     }
   }
 
@@ -101,10 +93,10 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
         whole
             ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), what)
             : List.of(what);
-    append(subject, id, before, events);
+    entries().append(subject, id, before, events);
     data.eraseValues(id, before.entries(), events, now);
     if (subject.kind() == JournalSubject.Kind.CASE) {
-      reproject(id, data.journal(subject, id));
+      entries().reproject(id, data.journal(subject, id));
       if (whole) {
         tx.cases().updateRetention(p, id, RetentionStatus.hold(before.entries()).isPresent(), true);
       }
@@ -131,55 +123,17 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
       String id, PartnershipData.Journal journal, Set<String> values) {
     Assessment then = Engine.assess(data.asCaseFile(id, journal), now, now);
     RetentionStatus retentionStatus =
-        RetentionStatus.of(journal.entries(), then, framework().retention());
+        RetentionStatus.of(journal.entries(), then, entries().framework().retention());
     return retentionStatus.isExpired(LondonTime.dayOf(now))
         && retentionStatus.personal().stream()
             .allMatch(erasure -> values.contains(erasure.value()));
-  }
-
-  /** Rebuilds the case's projections from what remains. */
-  private void reproject(String id, PartnershipData.Journal left) {
-    CaseFile caseFile = data.asCaseFile(id, left);
-    Assessment after = Engine.assess(caseFile, now, now);
-    new JournalWriter(p, tx, now)
-        .updateCase(
-            id,
-            after,
-            left.head(),
-            CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
-            caseFile.calendar());
   }
 
   private PartnershipJournal partnership() {
     return new PartnershipJournal(p, tx, data, now);
   }
 
-  private void append(
-      JournalSubject subject, String id, PartnershipData.Journal journal, List<JournalEvent> what) {
-    List<JournalEntry> before = journal.entries();
-    Instant last = before.isEmpty() ? now : before.get(before.size() - 1).metadata().recorded();
-    Instant at = last.isAfter(now) ? last : now;
-    Framework framework = framework();
-    EntryMetadata metadata =
-        new EntryMetadata(
-            new AtInstant(at),
-            at,
-            InitialAppointmentService.OPERATOR,
-            EntryBasis.ACT,
-            framework.version(),
-            data.calendar().version());
-    List<JournalEntry> entries = new ArrayList<>();
-    for (JournalEvent event : what) {
-      entries.add(
-          new JournalEntry(
-              subject, before.size() + entries.size() + 1L, metadata, event, Verdict.plain()));
-    }
-    new JournalWriter(p, tx, now).append(id, entries, journal.head(), framework);
-  }
-
-  /** Returns the version in force, or the first version if none is in force yet. */
-  private Framework framework() {
-    FrameworkHistory history = data.history();
-    return history.on(LondonTime.dayOf(now)).orElseGet(() -> history.versions().get(0));
+  private ServiceEntries entries() {
+    return new ServiceEntries(p, tx, data, now);
   }
 }

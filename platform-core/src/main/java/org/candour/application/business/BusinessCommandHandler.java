@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.BusinessCommand;
-import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.matters.MeetingActionsMatter;
 import org.candour.application.meetings.BodyJournal;
@@ -34,6 +33,7 @@ import org.candour.domain.journal.BusinessEvent.QuestionAnswered;
 import org.candour.domain.journal.BusinessEvent.QuestionReceived;
 import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -88,10 +88,12 @@ record BusinessCommandHandler(
     } else if (command instanceof BusinessCommand.AnswerQuestion answer) {
       return new QuestionAnswered(
           meeting(), answer.place(), texts(Map.of(BusinessEvent.RESPONSE, answer.response())));
-    } else if (command instanceof BusinessCommand.PublishMeeting publish) {
-      return new MeetingPublished(meeting(), publish.published());
+    } else if (command instanceof BusinessCommand.PublishMeeting publish && !publish.published()) {
+      return new MeetingPublished(meeting(), false);
+    } else if (command instanceof BusinessCommand.WithdrawBusinessEntry withdraw) {
+      return withdrawal(withdraw.place());
     }
-    return withdrawal(((BusinessCommand.WithdrawBusinessEntry) command).place());
+    throw new IllegalArgumentException("Publishing needs the disclosure check");
   }
 
   /** Only a case that the caller can open may be named, so that no reference can be probed. */
@@ -145,7 +147,8 @@ record BusinessCommandHandler(
               Optional.of(view.meeting().body()),
               details(item.details().title(), close.note(), ""));
       new BodyJournal(
-              new CommandContext(context.request(), CommandOptions.now()), close.to().orElseThrow())
+              new CommandContext(context.request(), context.terms().forFollowUp(EntryBasis.ACT)),
+              close.to().orElseThrow())
           .add("", referral);
     }
   }

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
 import org.candour.application.meetings.BodyJournal;
+import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
@@ -137,12 +139,35 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
         where -> replay(upcoming(user, body)));
   }
 
+  /** Executes any command but those that publish. */
   public Outcome<BusinessView> execute(
       TenantUser user,
       String body,
       String meeting,
       BusinessCommand command,
       CommandOptions options) {
+    return execute(
+        user,
+        body,
+        meeting,
+        command,
+        options,
+        (context, view) ->
+            new BusinessCommandHandler(
+                    context,
+                    view,
+                    context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)))
+                .execute(command));
+  }
+
+  /** Executes a command with another feature's handler. */
+  public Outcome<BusinessView> execute(
+      TenantUser user,
+      String body,
+      String meeting,
+      BusinessCommand command,
+      CommandOptions options,
+      BiConsumer<CommandContext, BusinessView> handler) {
     return runner.write(
         user,
         command,
@@ -157,7 +182,7 @@ public record BusinessService(CommandRunner runner, QueryRunner queries) {
           if (context.isStale(command, journal.head())) {
             throw new RollbackException(new Outcome.Changed<>(view));
           }
-          new BusinessCommandHandler(context, view, journal).execute(command);
+          handler.accept(context, view);
           return new CommandRunner.Written<>(views.of(body, meeting).orElseThrow(), meeting);
         },
         where -> replay(view(user, body, meeting)));

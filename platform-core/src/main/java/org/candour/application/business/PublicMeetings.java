@@ -81,9 +81,14 @@ public record PublicMeetings(
   }
 
   /** Returns what publishing the meeting now would show. */
-  ReleaseRow preview(String body, String meeting) {
+  public ReleaseRow preview(String body, String meeting) {
+    return preview(body, meeting, Long.MAX_VALUE);
+  }
+
+  /** Returns what would be shown now, had the meeting been published at an earlier entry. */
+  public ReleaseRow preview(String body, String meeting, long place) {
     BodyFile current = bodyFile(body);
-    return read(current, status(current, meeting).orElseThrow(), Long.MAX_VALUE, now);
+    return read(current, status(current, meeting).orElseThrow(), place, now);
   }
 
   /** Returns the id in a meeting's public address, which does not reveal the meeting's own. */

@@ -20,6 +20,7 @@ import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.Strictness;
 
 /** Maps recommendation and action commands to case events. */
 record ActionEventMapper(CommandContext context, PartnershipData.Journal journal) {
@@ -90,6 +91,12 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
   }
 
   private List<JournalEvent> agreed(ActionCommand.AgreeActions agreeActions) {
+    if (agreeActions.how().isPresent()
+        && agreeActions.recommends().isEmpty()
+        && context.terms().strictness() == Strictness.FULL) {
+      throw new RollbackException(
+          new Outcome.Refused<>(List.of(Reason.input("recommends", "Enter the recommendation."))));
+    }
     List<JournalEvent> all = new ArrayList<>();
     Optional<String> recommendation =
         agreeActions

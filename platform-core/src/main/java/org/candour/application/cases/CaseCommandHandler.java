@@ -18,6 +18,7 @@ import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ReviewCommand;
 import org.candour.application.command.ScrutinyCommand;
+import org.candour.application.disclosure.DisclosureGate;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
@@ -111,7 +112,9 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   private UpdatedCase write(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEntry> entries) {
+      CaseRow row, PartnershipData.Journal journal, List<JournalEntry> accepted) {
+    List<JournalEntry> entries =
+        new DisclosureGate(context).pass(Optional.of(row), journal.entries(), accepted);
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
     Optional<Assessment> before = context.data().cases().cachedAssessment(row.id(), journal);
@@ -172,6 +175,9 @@ public record CaseCommandHandler(CommandContext context) {
             Engine.validate(
                 context.data().asCaseFile(id, List.of()),
                 context.proposal(ReviewEventMapper.referralEvents(refer))));
+    if (context.data().cases().isMatter(refer.type())) {
+      admitted = new DisclosureGate(context).pass(Optional.empty(), List.of(), admitted);
+    }
     Derived derived = derived(id, admitted);
     Optional<MatterType> matter =
         derived.after().matter().flatMap(review -> review.type().matter());

@@ -2,12 +2,15 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.application.command.ErasureCommand;
+import org.candour.application.copies.Copies;
 import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
+import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -15,7 +18,10 @@ import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
 
-/** Erases personal data from a case, then rebuilds its projections from what remains. */
+/**
+ * Erases personal data from a case with its copies, then rebuilds its projections from what
+ * remains.
+ */
 record CaseEraser(CaseCommandHandler cases) {
 
   CaseCommandHandler.UpdatedCase erase(
@@ -30,11 +36,25 @@ record CaseEraser(CaseCommandHandler cases) {
             Engine.validate(
                 cases.context().data().asCaseFile(row.id(), journal),
                 cases.context().proposal(what).notBefore(journal.entries())));
+    Copies copies =
+        new Copies(
+            cases.context().request(),
+            cases.context().fileTexts(),
+            row,
+            journal.entries(),
+            what.stream()
+                .flatMap(
+                    event ->
+                        event instanceof ErasureEvent.ValuesErased erasure
+                            ? erasure.erased().stream()
+                            : Stream.empty())
+                .toList());
     cases
         .context()
         .writer()
         .append(row.id(), entries, journal.head(), cases.context().caller().framework());
     cases.context().data().eraseValues(row.id(), journal.entries(), what, cases.context().now());
+    copies.erase();
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
     CaseListeners.enqueueWebhooks(
         cases.context(),

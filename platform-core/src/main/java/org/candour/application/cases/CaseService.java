@@ -20,11 +20,10 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 
 /** Commands and queries on a case. */
-public record CaseService(
-    CommandRunner runner, QueryRunner queries, CaseFollowUp followUp, CaseEntryCheck entryCheck) {
+public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowUp followUp) {
   /** Creates a service for commands that complete no step, such as notes and erasures. */
   public CaseService(CommandRunner runner, QueryRunner queries) {
-    this(runner, queries, (context, row, assessment) -> false, (request, before, added) -> {});
+    this(runner, queries, (context, row, assessment) -> false);
   }
 
   /** Makes a referral, which creates a case with its first review. */
@@ -118,10 +117,7 @@ public record CaseService(
       CommandContext context, RequestContext.OpenedCase opened, CaseCommand command) {
     CaseCommandHandler.UpdatedCase updated =
         new CaseCommandHandler(context).onCase(opened.row(), opened.journal(), command);
-    entryCheck.check(
-        context.request(),
-        opened,
-        updated.entries().stream().skip(opened.journal().entries().size()).toList());
+
     return followedUp(context, updated);
   }
 

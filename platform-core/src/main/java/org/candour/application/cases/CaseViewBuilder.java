@@ -13,6 +13,7 @@ import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
@@ -88,7 +89,8 @@ public record CaseViewBuilder(RequestContext request) {
     boolean answers = Engine.decidesAccessRequests(caseFile, current, by);
     return new CaseView.AccessManagement(
         answers
-            || Engine.mayDeclareConflicts(caseFile, current, by)
+            || (Engine.mayDeclareConflicts(caseFile, current, by)
+                && Engine.visibility(caseFile, current, by).reads(ReviewType.OF_CASE))
             || namesRepresentatives(caseFile, current),
         answers ? Engine.access(caseFile).waiting().size() : 0);
   }

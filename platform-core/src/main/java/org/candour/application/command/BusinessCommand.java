@@ -97,4 +97,19 @@ public sealed interface BusinessCommand extends Command {
   @CommandLabel("Record actions from an agenda item")
   record AgreeItemActions(String item, List<ActionCommand.AgreeActions.Agreed> actions)
       implements BusinessCommand {}
+
+  /**
+   * Sends the public part of a meeting to a second person, who publishes it.
+   *
+   * @param reason why what the search found can be published
+   */
+  @Stored("SubmitMeeting")
+  @CommandLabel("Send a public meeting for confirmation")
+  record SubmitMeeting(Optional<PersonId> checker, String reason, boolean lookedAtUnchecked)
+      implements BusinessCommand {
+    @Override
+    public boolean requiresVersionCheck() {
+      return true;
+    }
+  }
 }

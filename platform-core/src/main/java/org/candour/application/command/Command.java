@@ -10,7 +10,8 @@ import org.candour.domain.storage.Stored;
  * Stored} name and a {@link CommandLabel}.
  */
 public sealed interface Command
-    permits AccessCommand,
+    permits DisclosureCommand,
+        AccessCommand,
         AccessRequestCommand,
         ActionReportCommand,
         BusinessCommand,

@@ -3,6 +3,7 @@ package org.candour.application.command;
 import java.util.Optional;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Strictness;
 
 /**
  * The options that accompany a command.
@@ -12,8 +13,8 @@ import org.candour.domain.time.EventTime;
  * @param seen the version tag of the view the user acted on, for optimistic locking; empty if there
  *     was none
  * @param key the idempotency key, scoped to partnership, person and operation
- * @param allowsGaps whether the client predates the newer requirements, so that a missing one is
- *     flagged instead of refused
+ * @param strictness which requirements refuse the command
+ * @param matchReason why text that the disclosure check matches can be shared
  */
 public record CommandOptions(
     EntryBasis basis,
@@ -21,7 +22,8 @@ public record CommandOptions(
     Optional<String> why,
     Optional<String> seen,
     Optional<String> key,
-    boolean allowsGaps) {
+    Strictness strictness,
+    Optional<String> matchReason) {
 
   /** Creates options under which every requirement applies. */
   public CommandOptions(
@@ -30,7 +32,7 @@ public record CommandOptions(
       Optional<String> why,
       Optional<String> seen,
       Optional<String> key) {
-    this(basis, happened, why, seen, key, false);
+    this(basis, happened, why, seen, key, Strictness.FULL, Optional.empty());
   }
 
   /** Returns the options for an act performed now. */
@@ -41,11 +43,51 @@ public record CommandOptions(
 
   /** Returns a copy with the given version tag. */
   public CommandOptions withVersionTag(String tag) {
-    return new CommandOptions(basis, happened, why, Optional.of(tag), key, allowsGaps);
+    return new CommandOptions(basis, happened, why, Optional.of(tag), key, strictness, matchReason);
   }
 
-  /** Returns a copy that allows gaps, or does not. */
-  public CommandOptions allowingGaps(boolean allowed) {
-    return new CommandOptions(basis, happened, why, seen, key, allowed);
+  public CommandOptions with(Strictness other) {
+    return new CommandOptions(basis, happened, why, seen, key, other, matchReason);
+  }
+
+  /** Returns a copy for a route that no lenient API version has. */
+  public CommandOptions withoutGaps() {
+    return allowsGaps() ? with(Strictness.PARTIAL) : this;
+  }
+
+  /** Whether a missing document or newly required answer is flagged instead of refused. */
+  public boolean allowsGaps() {
+    return strictness == Strictness.LENIENT;
+  }
+
+  /** Returns a copy that confirms matches for this reason, unless it is blank. */
+  public CommandOptions confirmingMatches(String reason) {
+    return new CommandOptions(
+        basis,
+        happened,
+        why,
+        seen,
+        key,
+        strictness,
+        Optional.of(reason.strip()).filter(text -> !text.isEmpty()));
+  }
+
+  /** Applies {@code namesChecked}, by which a released client confirms matches without a reason. */
+  public CommandOptions withNamesChecked(boolean checked) {
+    return checked && matchReason.isEmpty() && strictness != Strictness.FULL
+        ? confirmingMatches("Confirmed through the API without a reason.")
+        : this;
+  }
+
+  /** Returns the options for a further entry that the same command makes now. */
+  public CommandOptions forFollowUp(EntryBasis other) {
+    return new CommandOptions(
+        other,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        strictness,
+        matchReason);
   }
 }

@@ -10,6 +10,11 @@ import org.candour.domain.time.EventTime;
 public sealed interface LearningCommand extends Command {
   String review();
 
+  /** Whether a released client confirms what the disclosure check matches. */
+  default boolean namesChecked() {
+    return false;
+  }
+
   /**
    * Records a finding with its themes.
    *

@@ -1,4 +1,4 @@
-/** Statistical disclosure control: which counts a reader may be shown. */
+/** What may leave a case: the check on shared text, and the rule on small counts. */
 @NullMarked
 package org.candour.application.disclosure;
 

@@ -2,20 +2,37 @@ package org.candour.application.erasure;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.copies.Copy;
 import org.candour.application.journal.DraftRedaction;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.erasure.ErasureRepository;
 import org.candour.domain.journal.JournalEntry;
 
 /**
- * What an erasure changes besides the chosen items. It holds counts only, because drafts and notes
+ * What an erasure changes besides the chosen items. Drafts and notes are only counted, because they
  * are private.
  *
  * @param packFiles generated pack files that are deleted, and rebuilt on request
  * @param savedForms forms saved after a session ended; they are encrypted, so all are deleted
  */
 public record ErasureImpact(
-    Drafts draftReturns, Drafts privateNotes, Drafts draftMinutes, int packFiles, int savedForms) {
+    Drafts draftReturns,
+    Drafts privateNotes,
+    Drafts draftMinutes,
+    int packFiles,
+    int savedForms,
+    List<Copy> copies) {
+
+  public ErasureImpact with(List<Copy> more) {
+    return new ErasureImpact(
+        draftReturns,
+        privateNotes,
+        draftMinutes,
+        packFiles,
+        savedForms,
+        Stream.concat(copies.stream(), more.stream()).toList());
+  }
 
   /** How many drafts of one kind are deleted, lose the erased text, or are left unchanged. */
   public record Drafts(int deleted, int redacted, int kept) {}
@@ -46,6 +63,7 @@ public record ErasureImpact(
         count.apply(DraftRedaction.Kind.PRIVATE_NOTE),
         count.apply(DraftRedaction.Kind.DRAFT_MINUTES),
         repository.countPackFiles(request.partnership(), subject),
-        repository.countSavedForms(request.partnership(), request.now()));
+        repository.countSavedForms(request.partnership(), request.now()),
+        List.of());
   }
 }

@@ -9,6 +9,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
+import org.candour.application.copies.Copies;
 import org.candour.application.journal.DraftRedaction;
 import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.request.CommandRunner;
@@ -41,12 +42,11 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
         scope,
         (request, inventory) -> {
           List<Erasure> values = PersonalValueEraser.toEvent(command, inventory.journal()).erased();
-          return ErasureImpact.ofValues(
-              request, inventory.subject(), redaction(request, inventory, values));
+          return withCopies(request, inventory, values, redaction(request, inventory, values));
         });
   }
 
-  private static ErasureImpact impact(
+  private ErasureImpact impact(
       RequestContext request, Inventory inventory, List<Inventory.Target> chosen) {
     List<Erasure> values = new ArrayList<>();
     List<Object> erasedDrafts = new ArrayList<>();
@@ -63,7 +63,22 @@ public record ErasureService(CommandRunner runner, QueryRunner queries) {
     }
     DraftRedaction redaction = redaction(request, inventory, values);
     redaction.exclude(erasedDrafts);
-    return ErasureImpact.ofValues(request, inventory.subject(), redaction);
+    return withCopies(request, inventory, values, redaction);
+  }
+
+  private ErasureImpact withCopies(
+      RequestContext request, Inventory inventory, List<Erasure> values, DraftRedaction redaction) {
+    return ErasureImpact.ofValues(request, inventory.subject(), redaction)
+        .with(
+            request
+                .tx()
+                .cases()
+                .byId(request.partnership(), inventory.subject())
+                .map(
+                    row ->
+                        new Copies(request, runner.fileTexts(), row, inventory.journal(), values)
+                            .listed())
+                .orElse(List.of()));
   }
 
   private static DraftRedaction redaction(

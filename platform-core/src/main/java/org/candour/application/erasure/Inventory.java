@@ -3,6 +3,7 @@ package org.candour.application.erasure;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.copies.SurveyComment;
 import org.candour.application.store.minutes.MinutesTextRow;
 import org.candour.application.store.notes.OwnNoteRow;
 import org.candour.application.store.returns.ReturnKey;
@@ -41,6 +42,9 @@ record Inventory(String title, String subject, List<JournalEntry> journal, List<
   /** One part of draft minutes, and the case that it is about, if any. */
   record DraftMinutes(StoredData.Item item, MinutesTextRow row, Optional<String> caseId)
       implements Target {}
+
+  /** The comments in the surveys of a course. */
+  record SurveyComments(StoredData.Item item, List<SurveyComment> comments) implements Target {}
 
   StoredData view() {
     return new StoredData(title, targets.stream().map(Target::item).toList());

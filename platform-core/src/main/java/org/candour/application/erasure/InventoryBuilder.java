@@ -3,6 +3,7 @@ package org.candour.application.erasure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.command.StoredNames;
+import org.candour.application.copies.SurveyComment;
 import org.candour.application.journal.JournalFormat;
 import org.candour.application.journal.Redactor;
 import org.candour.application.people.PartnershipJournal;
@@ -39,6 +41,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.OrganisationEvent;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.pathway.Step;
@@ -59,6 +62,11 @@ import org.candour.proof.ByteString;
  */
 record InventoryBuilder(RequestContext request) {
   private static final ByteString MARKER = ByteString.utf8(Redactor.MARKER);
+
+  private static final Set<String> ORGANISATION_NAMES =
+      Set.of(
+          OrganisationEvent.OrganisationRecorded.NAME,
+          OrganisationEvent.OrganisationRecorded.LOCATION);
 
   Inventory ofCase(RequestContext.OpenedCase opened) {
     CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
@@ -101,6 +109,18 @@ record InventoryBuilder(RequestContext request) {
       draftReturn(draft, opened).ifPresent(targets::add);
     }
     privateNotes(caseId).ifPresent(targets::add);
+    List<SurveyComment> comments = SurveyComment.in(request, caseId, opened.journal().entries());
+    if (!comments.isEmpty()) {
+      targets.add(
+          new Inventory.SurveyComments(
+              new StoredData.Item(
+                  "survey-comments",
+                  Optional.empty(),
+                  "All survey comments (" + comments.size() + ")",
+                  "A single comment can be removed from the survey’s results instead.",
+                  true),
+              comments));
+    }
     return new Inventory(
         "Case " + opened.row().reference(), caseId, opened.journal().entries(), targets);
   }
@@ -259,12 +279,27 @@ record InventoryBuilder(RequestContext request) {
             request.data().names(),
             journal);
     List<Inventory.Target> targets = new ArrayList<>();
+    Map<String, List<Erasure>> organisationNames = new LinkedHashMap<>();
     for (JournalEntry entry : journal) {
+      List<Erasure> values = new ArrayList<>(RetentionStatus.personal(entry));
+      if (entry.what() instanceof OrganisationEvent.OrganisationRecorded recorded) {
+        List<Erasure> naming =
+            values.stream().filter(value -> ORGANISATION_NAMES.contains(value.field())).toList();
+        naming.forEach(
+            value ->
+                organisationNames
+                    .computeIfAbsent(
+                        recorded.organisation() + "/" + recorded.name(), key -> new ArrayList<>())
+                    .add(value));
+        values.removeAll(naming);
+      }
       targets.addAll(
-          values(
-              entry,
-              RetentionStatus.personal(entry),
-              field -> formatter.title(entry) + ": " + formatter.label(field)));
+          values(entry, values, field -> formatter.title(entry) + ": " + formatter.label(field)));
+    }
+    // Every change to an organisation repeats its name.
+    for (List<Erasure> values : organisationNames.values()) {
+      JournalEntry first = journal.get((int) values.get(0).place() - 1);
+      targets.add(target(first, values, formatter.title(first) + ": Name and location", false));
     }
     Set<String> bodies = new TreeSet<>(Set.of(BodyFile.NO_BODY));
     request

@@ -108,6 +108,8 @@ record ItemEraser(CommandContext context, ErasureScope scope) {
                       .tx()
                       .repository(NoteRepository.class)
                       .put(partnership, note.withContent(MARKER)));
+    } else if (target instanceof Inventory.SurveyComments survey) {
+      survey.comments().forEach(comment -> comment.erase(context.request()));
     } else if (target instanceof Inventory.DraftMinutes minutes) {
       refuseIfOnHold(minutes);
       DraftRedaction.requireWritten(

@@ -9,6 +9,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.FileCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.TenantUser;
+import org.candour.application.disclosure.SharedTexts;
 import org.candour.application.meetings.MeetingFiles;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
@@ -22,7 +23,6 @@ import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.BusinessEvent.PaperAttached;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
-import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.engine.Engine;
@@ -53,13 +53,34 @@ record AttachFileHandler(
     }
   }
 
+  /** Whether people beyond a case's readers could open the file. */
+  boolean isShared() {
+    return !(where instanceof AttachmentTarget.InCase target)
+        || queries
+            .read(
+                who,
+                request ->
+                    request
+                        .open(where.subject())
+                        .filter(
+                            opened ->
+                                new SharedTexts(
+                                        request,
+                                        Optional.of(opened.row()),
+                                        opened.journal().entries())
+                                    .includes(inCase(target, PLACEHOLDER, Optional.empty())))
+                        .isPresent())
+            .orElse(true);
+  }
+
   /** Returns the refusal, and records it like any other. */
   Outcome<Optional<Long>> refuse(Optional<Long> replaces) {
-    return attach(PLACEHOLDER, replaces);
+    return attach(PLACEHOLDER, replaces, Optional.empty());
   }
 
   /** Returns the sequence number of the entry, or empty if the request repeats an earlier one. */
-  Outcome<Optional<Long>> attach(UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+  Outcome<Optional<Long>> attach(
+      UploadReceiver.ReceivedFile taken, Optional<Long> replaces, Optional<String> text) {
     return runner.write(
         who,
         command(taken, replaces),
@@ -67,7 +88,12 @@ record AttachFileHandler(
         Optional.of(where.subject()),
         context ->
             new CommandRunner.Written<>(
-                Optional.of(write(context, taken, replaces)), where.replyKey()),
+                Optional.of(
+                    write(
+                        new CommandContext(context.request(), terms, (request, file) -> text),
+                        taken,
+                        replaces)),
+                where.replyKey()),
         before -> new Outcome.Done<>(Optional.empty()));
   }
 
@@ -122,14 +148,11 @@ record AttachFileHandler(
       CaseCommandHandler handler = new CaseCommandHandler(context);
       RequestContext.OpenedCase opened = handler.find(where.subject());
       subject = opened.row().id();
-      List<JournalEntry> all =
-          handler
-              .append(
-                  opened.row(),
-                  opened.journal(),
-                  List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)))
-              .entries();
-      place = all.get(all.size() - 1).place();
+      handler.append(
+          opened.row(),
+          opened.journal(),
+          List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)));
+      place = opened.journal().entries().size() + 1L;
     }
     if (!context
         .tx()

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import javax.crypto.SecretKey;
+import org.candour.application.request.RequestContext;
 import org.candour.application.store.Store;
 import org.candour.application.store.files.FileTextRepository;
 import org.candour.application.store.files.FileTextRepository.EncryptedText;
@@ -83,6 +84,17 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
                 phrases.stream()
                     .filter(phrase -> !words.contains(" " + SearchNormaliser.of(phrase)))
                     .toList());
+  }
+
+  /** Returns the normalised words of one file, within a request. */
+  public Optional<String> words(RequestContext request, String file) {
+    return keys.flatMap(
+        secret ->
+            request
+                .tx()
+                .repository(FileTextRepository.class)
+                .words(request.partnership(), file)
+                .map(text -> decrypt(text, secret.of(request.partnership()))));
   }
 
   private Matches find(PartnershipId partnership, Form form, Predicate<String> matcher) {

@@ -34,6 +34,7 @@ import org.candour.application.store.Store;
 import org.candour.application.store.files.ChunkStore;
 import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
+import org.candour.document.inspect.TextBlock;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PartnershipId;
@@ -88,7 +89,10 @@ public class AttachmentService {
     try {
       Outcome<FileView> outcome =
           OutcomeMapper.map(
-              attaching.attach(taken, sent.replaces()),
+              attaching.attach(
+                  taken,
+                  sent.replaces(),
+                  attaching.isShared() ? Optional.of(storedText(user, taken)) : Optional.empty()),
               place -> findAttached(user, target, place, taken.hash()));
       if (outcome instanceof Outcome.Done<FileView> done
           && done.result().state() == FileView.State.OPENS
@@ -348,5 +352,12 @@ public class AttachmentService {
                 .execute(user, atMeeting.body(), atMeeting.meeting(), erase, options)
             : new CaseService(runner, queries).execute(user, target.subject(), erase, options);
     return OutcomeMapper.map(outcome, done -> list(user, target));
+  }
+
+  private String storedText(TenantUser user, UploadReceiver.ReceivedFile file) {
+    return new StoredFileService(store, storage)
+        .inspect(user.partnership(), file.id(), file.type(), file.length()).blocks().stream()
+            .map(TextBlock::text)
+            .collect(Collectors.joining("\n"));
   }
 }

@@ -11,6 +11,8 @@ import org.candour.application.store.files.ChunkStore;
 import org.candour.application.store.files.FileRepository;
 import org.candour.application.store.files.FileRow;
 import org.candour.application.store.files.FileRow.Scan;
+import org.candour.document.inspect.InspectedText;
+import org.candour.document.upload.UploadReader;
 import org.candour.document.worker.FileContent;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
@@ -100,5 +102,10 @@ public record StoredFileService(Store store, FileStorageConfig storage) {
   private ChunkStore chunkStore(boolean outside) {
     Optional<ChunkStore> elsewhere = outside ? storage.outside() : Optional.empty();
     return elsewhere.orElseGet(() -> new DatabaseChunkStore(store));
+  }
+
+  /** Reads every text that a file stores, in a worker. Call it outside a transaction. */
+  public InspectedText inspect(PartnershipId partnership, String id, String type, long length) {
+    return new UploadReader(partnership.value()).storedText(content(partnership, id, length), type);
   }
 }

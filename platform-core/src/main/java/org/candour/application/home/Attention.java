@@ -3,6 +3,7 @@ package org.candour.application.home;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.candour.application.disclosure.ReferredTextService;
 import org.candour.application.learning.SharedLearning;
 import org.candour.application.learning.SharingService;
 import org.candour.application.mail.MailService;
@@ -14,6 +15,7 @@ import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskService;
 import org.candour.application.policy.SetupTaskState;
 import org.candour.application.policy.VersionService;
+import org.candour.application.publication.MeetingPublisher;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.request.RequestContext;
 import org.candour.application.returns.PendingReturnApproval;
@@ -38,15 +40,22 @@ public record Attention(
     boolean inheritedChanges,
     Optional<SetupTaskState> setup,
     int failedMail,
-    int failedWebhooks) {
+    int failedWebhooks,
+    int referredTexts) {
 
-  /** The minutes and agency returns that the user has to approve or change. */
-  public record Approvals(List<MinutesView.Waiting> minutes, List<PendingReturnApproval> returns) {
+  /** The minutes, agency returns and public meetings that the user has to approve or change. */
+  public record Approvals(
+      List<MinutesView.Waiting> minutes,
+      List<PendingReturnApproval> returns,
+      List<MeetingPublisher.Waiting> meetings) {
     static Approvals of(RequestContext request, Set<HomeList> withRows) {
       return new Approvals(
           withRows.contains(HomeList.MINUTES) ? MinutesService.waiting(request) : List.of(),
           withRows.contains(HomeList.RETURN_APPROVALS)
               ? ReturnService.pendingApprovals(request)
+              : List.of(),
+          withRows.contains(HomeList.DISCLOSURE_TASKS)
+              ? MeetingPublisher.waiting(request)
               : List.of());
     }
   }
@@ -64,6 +73,9 @@ public record Attention(
             ? SetupTaskService.begun(request)
             : Optional.empty(),
         withRows.contains(HomeList.FAILED_MESSAGES) ? MailService.failed(request) : 0,
-        withRows.contains(HomeList.FAILED_MESSAGES) ? WebhookService.failed(request) : 0);
+        withRows.contains(HomeList.FAILED_MESSAGES) ? WebhookService.failed(request) : 0,
+        withRows.contains(HomeList.DISCLOSURE_TASKS)
+            ? ReferredTextService.waiting(request).size()
+            : 0);
   }
 }

@@ -1,11 +1,14 @@
 package org.candour.application.journal;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredValue;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
@@ -41,7 +44,32 @@ public final class JournalReader {
     for (StoredValue value : values) {
       value.content().ifPresent(content -> open.put(value.id(), content));
     }
-    return sealed.stream().map(entry -> withPersonalValues(entry, open)).toList();
+    List<JournalEntry> entries = new ArrayList<>(sealed.size());
+    for (JournalEntry stored : sealed) {
+      JournalEntry entry = withPersonalValues(stored, open);
+      if (entry.what() instanceof CorrectionEvent.Corrected redaction
+          && entry.metadata().by().equals(Actor.SERVICE)) {
+        entries.replaceAll(
+            earlier ->
+                earlier.place() == redaction.place() ? redacted(earlier, redaction) : earlier);
+      }
+      entries.add(entry);
+    }
+    return List.copyOf(entries);
+  }
+
+  /**
+   * What is left of a redacted text takes the erased original's place, also in views of an earlier
+   * time.
+   */
+  private static JournalEntry redacted(JournalEntry entry, CorrectionEvent.Corrected redaction) {
+    Value left = redaction.answers().getOrDefault(redaction.field(), new Value.Erased()).open();
+    Map<String, Value> answers = new HashMap<>(entry.what().answers());
+    answers.computeIfPresent(
+        redaction.field(),
+        (field, value) ->
+            value.open() instanceof Value.Erased && !(left instanceof Value.Erased) ? left : value);
+    return entry.withEvent(entry.what().withAnswers(answers));
   }
 
   private static JournalEntry withPersonalValues(JournalEntry entry, Map<String, ByteString> open) {
@@ -51,7 +79,7 @@ public final class JournalReader {
     }
     Map<String, Value> answers = new HashMap<>();
     sealed.forEach((id, value) -> answers.put(id, withPersonalValues(value, open)));
-    return entry.withEvent(entry.what().withAnswers(answers));
+    return entry.withEvent(entry.what().withAnswers(answers).asRead());
   }
 
   private static Value withPersonalValues(Value value, Map<String, ByteString> open) {

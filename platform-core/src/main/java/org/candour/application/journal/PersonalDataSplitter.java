@@ -17,6 +17,7 @@ import org.candour.domain.journal.ContactEvent;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.HashChain;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.PersonEvent.HowToReach;
 import org.candour.domain.journal.ReportEvent;
 import org.candour.proof.ByteString;
@@ -41,15 +42,15 @@ final class PersonalDataSplitter {
   /** Returns the entry with commitments in place of its personal values. */
   JournalEntry split(JournalEntry entry, String subject, Instant now) {
     Map<String, Value> sealed = new HashMap<>();
-    entry
-        .what()
+    JournalEvent event = entry.what().asStored();
+    event
         .answers()
         .forEach((id, value) -> sealed.put(id, splitValue(id, value, entry, subject, now)));
     return new JournalEntry(
         entry.subject(),
         entry.place(),
         entry.metadata(),
-        entry.what().withAnswers(sealed),
+        event.withAnswers(sealed),
         entry.verdict());
   }
 

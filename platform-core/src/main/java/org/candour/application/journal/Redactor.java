@@ -15,7 +15,7 @@ import org.candour.domain.criteria.Value;
  */
 public final class Redactor {
   /** What the author of a draft or note finds in place of erased text. */
-  public static final String MARKER = "[erased by the business unit]";
+  public static final String MARKER = Value.Erased.MARKER;
 
   /** Shorter answers, such as "None", occur in unrelated text by coincidence. */
   private static final int SHORTEST = 6;

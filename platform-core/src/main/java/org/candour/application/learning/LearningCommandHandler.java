@@ -17,7 +17,6 @@ import org.candour.application.command.LearningCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.SurveyLinkIssuer;
-import org.candour.application.publication.NameCheck;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
@@ -67,7 +66,8 @@ record LearningCommandHandler(
     } else if (command instanceof LearningCommand.RecordLearningAttendance attendance) {
       recordAttendance(attendance, review);
     } else {
-      append(eventsFor(command, view));
+      new CaseCommandHandler(confirming(command))
+          .append(opened.row(), opened.journal(), eventsFor(command));
     }
     return List.of();
   }
@@ -76,14 +76,28 @@ record LearningCommandHandler(
     return new CaseCommandHandler(context).append(opened.row(), opened.journal(), events);
   }
 
+  /**
+   * A finding that is not shared stays with the case's readers, so {@code namesChecked} is always
+   * enough for it.
+   */
+  private CommandContext confirming(LearningCommand command) {
+    boolean staysInCase =
+        command instanceof LearningCommand.RecordFinding finding
+            && !finding.shared()
+            && opened.assessment().matter().isEmpty();
+    return staysInCase && command.namesChecked() && context.terms().matchReason().isEmpty()
+        ? new CommandContext(
+            context.request(), context.terms().confirmingMatches("It is not shared."))
+        : context.withNamesChecked(command.namesChecked());
+  }
+
   private LearningJournal journal() {
     return new LearningJournal(opened.journal().entries());
   }
 
-  private List<JournalEvent> eventsFor(LearningCommand command, CaseView view) {
+  private List<JournalEvent> eventsFor(LearningCommand command) {
     String review = command.review();
     if (command instanceof LearningCommand.RecordFinding finding) {
-      checkNames(view, finding.text(), LearningEvent.FINDING, finding.namesChecked());
       String id = Ids.next(context.now());
       return List.of(
           new LearningEvent.FindingRecorded(
@@ -114,7 +128,7 @@ record LearningCommandHandler(
               review, classify.recommendation(), classify.themes()));
     }
     if (command instanceof LearningCommand.ArrangeLearningMeeting arrange) {
-      return List.of(arrange(arrange, view));
+      return List.of(arrange(arrange));
     }
     if (command instanceof LearningCommand.CancelLearningMeeting cancel) {
       return List.of(new LearningEvent.LearningMeetingCancelled(review, cancel.meeting()));
@@ -125,12 +139,10 @@ record LearningCommandHandler(
     return participants((LearningCommand.AddParticipants) command);
   }
 
-  private JournalEvent arrange(LearningCommand.ArrangeLearningMeeting command, CaseView view) {
+  private JournalEvent arrange(LearningCommand.ArrangeLearningMeeting command) {
     if (command.meeting().filter(id -> journal().meeting(id).isEmpty()).isPresent()) {
       throw refusal(Reason.input("event", "That learning event is not part of this review."));
     }
-    checkNames(view, command.title(), LearningEvent.TITLE, command.namesChecked());
-    checkNames(view, command.venue(), LearningEvent.VENUE, command.namesChecked());
     return new LearningEvent.LearningMeetingArranged(
         command.review(),
         command.meeting().orElseGet(() -> Ids.next(context.now())),
@@ -141,19 +153,6 @@ record LearningCommandHandler(
             new Value.Text(TextInput.singleLine(command.title())),
             LearningEvent.VENUE,
             text(command.venue())));
-  }
-
-  private static void checkNames(CaseView view, String text, String field, boolean checked) {
-    if (checked) {
-      return;
-    }
-    List<String> found =
-        view.assessment().matter().isPresent()
-            ? NameCheck.subjectMatches(view, text)
-            : NameCheck.matches(view, text);
-    if (!found.isEmpty()) {
-      throw refusal(NameCheck.reason(field, found));
-    }
   }
 
   private JournalEvent link(LearningCommand.LinkFindings command) {
@@ -323,7 +322,8 @@ record LearningCommandHandler(
                 options.why(),
                 options.seen(),
                 options.key(),
-                options.allowsGaps()))
+                options.strictness(),
+                options.matchReason()))
         : context;
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.candour.application.disclosure.SharedTexts;
 import org.candour.application.request.PrimaryRole;
 import org.candour.application.request.RequestContext;
 import org.candour.application.request.StoredCase;
@@ -81,8 +82,9 @@ record LearningItemReader(RequestContext request) {
     if (request.caller().role() != PrimaryRole.REVIEWER) {
       for (ReviewFinding finding : new LearningJournal(file.journal()).findings()) {
         if (finding.filed().shared()
-            && items.stream().noneMatch(item -> item.id().equals(finding.id()))) {
-          items.add(item(finding, Optional.empty(), List.of(), List.of()));
+            && items.stream().noneMatch(item -> item.id().equals(finding.id()))
+            && !new SharedTexts(request, Optional.of(row), file.journal()).withholds(finding)) {
+          items.add(item(finding, true, Optional.empty(), List.of(), List.of()));
         }
       }
     }
@@ -107,6 +109,7 @@ record LearningItemReader(RequestContext request) {
       items.add(
           item(
               finding,
+              isShared(row, assessment, finding),
               source.apply(finding.review()),
               responses(plan, finding.filed().addressedBy()),
               actions(plan, finding.filed().addressedBy())));
@@ -133,8 +136,23 @@ record LearningItemReader(RequestContext request) {
     return items;
   }
 
+  /**
+   * A case's readers see that a finding is withheld. A matter's do not, because it may match a case
+   * that is closed to them.
+   */
+  private boolean isShared(CaseRow row, Assessment assessment, ReviewFinding finding) {
+    return finding.filed().shared()
+        && (assessment.matter().isPresent()
+            || !new SharedTexts(
+                    request,
+                    Optional.of(row),
+                    request.data().cases().load(row, request.now()).journal().entries())
+                .withholds(finding));
+  }
+
   private static LearningItem item(
       ReviewFinding finding,
+      boolean shared,
       Optional<LearningItem.Source> source,
       List<String> responses,
       List<LearningItem.Action> actions) {
@@ -147,7 +165,7 @@ record LearningItemReader(RequestContext request) {
         filed.themes(),
         filed.goodPractice(),
         filed.repeated(),
-        filed.shared(),
+        shared,
         source,
         responses,
         actions);

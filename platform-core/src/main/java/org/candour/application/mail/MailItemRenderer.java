@@ -35,6 +35,10 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     if (MinutesMailRenderer.isMinutes(row.about())) {
       return new MinutesMailRenderer(context).render(row);
     }
+    if (PublicMeetingNotifier.handles(row.about())
+        && context.tx().cases().byId(context.p(), row.subject()).isEmpty()) {
+      return new PublicMeetingNotifier(context).render(row);
+    }
     if (AccountRequestNotifier.handles(row.about())) {
       return new AccountRequestNotifier(context).render(row);
     }

@@ -13,9 +13,9 @@ import org.candour.engine.meetings.MeetingStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 
 /**
- * Decides which agenda items a user may see: those of reviews that they read in full, and those
- * that they are invited to, until the item is concluded or the day of the meeting ends. A conflict
- * of interest overrides an invitation.
+ * Decides which agenda items a user may see: those of reviews that they read in full or whose
+ * report they receive, and those that they are invited to, until the item is concluded or the day
+ * of the meeting ends. A conflict of interest overrides an invitation.
  */
 record AgendaItemVisibility(RequestContext request) {
 
@@ -27,8 +27,7 @@ record AgendaItemVisibility(RequestContext request) {
   }
 
   boolean isVisible(ItemStanding item, MeetingStatus status) {
-    return request.reads(item.caseId(), item.review())
-        || (invited(item, status) && !request.isExcluded(item.caseId()));
+    return request.considers(item) || (invited(item, status) && !request.isExcluded(item.caseId()));
   }
 
   private boolean invited(ItemStanding item, MeetingStatus status) {

@@ -11,6 +11,7 @@ import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.MeetingCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ScheduleCommand;
+import org.candour.application.disclosure.DisclosureGate;
 import org.candour.application.journal.PersonalValueEraser;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.MeetingInvitationNotifier;
@@ -100,7 +101,9 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
         Engine.validate(bodyFile, change().proposal(List.of(event)).notBefore(journal.entries())));
   }
 
-  PartnershipData.Journal append(PartnershipData.Journal journal, List<JournalEntry> entries) {
+  PartnershipData.Journal append(PartnershipData.Journal journal, List<JournalEntry> accepted) {
+    List<JournalEntry> entries =
+        new DisclosureGate(change()).pass(Optional.empty(), journal.entries(), accepted);
     ByteString head =
         change().writer().append(subject(), entries, journal.head(), change().caller().framework());
     List<JournalEntry> all = new ArrayList<>(journal.entries());

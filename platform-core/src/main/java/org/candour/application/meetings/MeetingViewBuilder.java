@@ -106,7 +106,7 @@ record MeetingViewBuilder(RequestContext request) {
    */
   private boolean seesFiles(MeetingStatus whole, BodyFile bodyFile) {
     return administers(whole)
-        && whole.items().stream().allMatch(item -> request.reads(item.caseId(), item.review()))
+        && whole.items().stream().allMatch(request::considers)
         && unseen(whole, bodyFile).isEmpty();
   }
 
@@ -281,8 +281,11 @@ record MeetingViewBuilder(RequestContext request) {
       BodyFile.CaseSummary summary,
       List<PersonId> attendees) {
     Optional<Step> step = type(summary, item.review()).flatMap(type -> type.step(item.step()));
-    boolean opens = request.reads(item.caseId(), item.review());
-    String initials = opens && declared(item) ? CaseSubject.of(summary.facts()).initials() : "";
+    boolean opens = request.considers(item);
+    String initials =
+        request.reads(item.caseId(), item.review()) && declared(item)
+            ? CaseSubject.of(summary.facts()).initials()
+            : "";
     return new MeetingView.CaseLabel(
         reference,
         initials.isEmpty() ? title : title + " (" + initials + ")",
@@ -293,15 +296,10 @@ record MeetingViewBuilder(RequestContext request) {
         opens ? undeclared(item, attendees) : List.of());
   }
 
-  /** Leaves out those without access, who have nothing to declare. */
   private List<PersonId> undeclared(ItemStanding item, List<PersonId> attendees) {
     LoadedCase file = request.data().cases().load(item.caseId(), request.now());
     return attendees.stream()
-        .filter(
-            person ->
-                !Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person)
-                    .isEmpty())
-        .filter(person -> Engine.checkAccess(file.caseFile(), file.assessment(), person).open())
+        .filter(person -> Engine.mustDeclare(file.caseFile(), file.assessment(), person))
         .toList();
   }
 

@@ -56,7 +56,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
         .byId(request.partnership(), item.caseId())
         .flatMap(request::open)
         .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
-        .filter(view -> view.toDeclare().isEmpty() && view.reads(item.review()))
+        .filter(view -> view.toDeclare().isEmpty() && request.considers(item))
         .filter(
             view ->
                 view.unseen().stream()

@@ -223,7 +223,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
 
   private List<String> undeclared(MinutesGenerator generator) {
     return generator.meeting().items().stream()
-        .filter(item -> request.reads(item.caseId(), item.review()))
+        .filter(item -> request.considers(item))
         .flatMap(item -> request.tx().cases().byId(request.partnership(), item.caseId()).stream())
         .filter(
             row -> request.open(row).filter(opened -> !opened.undeclared().isEmpty()).isPresent())

@@ -11,6 +11,7 @@ import org.candour.application.request.PartnershipData;
 import org.candour.application.store.AppointmentRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.PersonRow;
+import org.candour.domain.body.Actor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
@@ -77,7 +78,7 @@ record AppointmentBackfill(PartnershipJournal work) {
         new EntryMetadata(
             new AtInstant(now),
             now,
-            InitialAppointmentService.OPERATOR,
+            Actor.SERVICE,
             EntryBasis.ACT,
             framework.version(),
             work.data().calendar().version());

@@ -23,7 +23,6 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
-import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
 import org.candour.engine.people.Roster;
@@ -40,12 +39,6 @@ import org.candour.engine.validation.Proposal;
  */
 @SingletonBean
 public class InitialAppointmentService {
-  /**
-   * The actor recorded for the initial appointments. No user can sign in with an id that contains
-   * spaces.
-   */
-  public static final Actor OPERATOR =
-      new Actor(new PersonId("operator of the service"), "Operator of the service");
 
   private final CommandRunner runner;
 
@@ -126,7 +119,7 @@ public class InitialAppointmentService {
     AtInstant now = new AtInstant(work.now());
     work.append(
         journal,
-        new Proposal(what, now, work.now(), OPERATOR, EntryBasis.ACT, Optional.empty()),
+        new Proposal(what, now, work.now(), Actor.SERVICE, EntryBasis.ACT, Optional.empty()),
         true,
         framework);
     return true;

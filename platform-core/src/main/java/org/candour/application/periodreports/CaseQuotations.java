@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.disclosure.DisclosureCheck;
+import org.candour.application.disclosure.SearchScope;
 import org.candour.application.figures.Viewpoint;
+import org.candour.application.identifiers.CaseIdentifiers;
 import org.candour.application.matters.MatterView;
-import org.candour.application.publication.PersonalDetailsFilter;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.ReadKind;
 import org.candour.application.store.history.HistoryRepository;
@@ -18,7 +20,6 @@ import org.candour.application.store.history.PastReview;
 import org.candour.domain.criteria.Value;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.engine.learning.LearningJournal;
-import org.candour.engine.learning.ReviewFinding;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.engine.summary.ReviewSummary;
 
@@ -31,10 +32,15 @@ final class CaseQuotations {
   static final String CLOSED = "Not shown, because you cannot open this review.";
   static final String PERSONAL = "[Not quoted, because it may identify a person.]";
 
-  private record Source(CaseView view, PersonalDetailsFilter details) {}
+  private static final String NOT_SHARED =
+      "[Findings that have not been shared or published are not quoted.]";
+  private static final String WITHDRAWN = "[Not quoted, because the publication was withdrawn.]";
+
+  private record Source(CaseView view, CaseIdentifiers details) {}
 
   private final RequestContext request;
   private final Viewpoint viewpoint;
+  private final DisclosureCheck check;
   private final Map<String, Optional<Source>> cases = new HashMap<>();
   private final Map<String, Optional<PastReview>> imported = new HashMap<>();
   private final Map<String, String> labels = new HashMap<>();
@@ -43,6 +49,7 @@ final class CaseQuotations {
   CaseQuotations(RequestContext request, Viewpoint viewpoint) {
     this.request = request;
     this.viewpoint = viewpoint;
+    this.check = new DisclosureCheck(request);
   }
 
   /** Returns the caller's view of a live case or matter that they read in full. */
@@ -64,7 +71,10 @@ final class CaseQuotations {
                       request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, id);
                       return new Source(
                           CaseService.currentView(request, opened),
-                          new PersonalDetailsFilter(request, opened));
+                          request
+                              .data()
+                              .cases()
+                              .identifiersIn(opened.row(), opened.journal().entries()));
                     }));
   }
 
@@ -79,7 +89,10 @@ final class CaseQuotations {
   /** Returns what the report calls a review: its published title, or else a number of its own. */
   String label(ReviewSummary row) {
     if (row.kind() == ReviewSummary.Kind.MATTER) {
-      return view(row).flatMap(MatterView::of).map(MatterView::title).orElse(row.typeName());
+      return view(row)
+          .flatMap(MatterView::of)
+          .map(matter -> checked(row, matter.title()))
+          .orElse(row.typeName());
     }
     String key = row.subject() + "/" + row.review();
     int number = numbers.computeIfAbsent(key, next -> labels.size() + 1);
@@ -96,17 +109,25 @@ final class CaseQuotations {
         .flatMap(release -> release.live().stream())
         .map(edition -> edition.content().title())
         .findFirst()
-        .or(() -> past(row).map(PastReview::title))
+        .or(() -> past(row).map(review -> checked(row, review.title())))
         .filter(title -> !title.isBlank());
   }
 
   /** Returns a review's findings or, if it has none, its recommendations. */
   List<String> findings(ReviewSummary row) {
+    if (isWithdrawn(row)) {
+      return List.of(WITHDRAWN);
+    }
     Stream<String> live =
         view(row).stream()
             .flatMap(view -> new LearningJournal(view.history()).findings().stream())
             .filter(finding -> finding.review().equals(row.review()))
-            .map(ReviewFinding::text);
+            .map(
+                finding ->
+                    finding.filed().shared() || row.published().isPresent()
+                        ? finding.text()
+                        : NOT_SHARED)
+            .distinct();
     Stream<String> earlier =
         past(row).stream()
             .flatMap(review -> review.items(PastItem.Kind.FINDING).stream())
@@ -121,6 +142,14 @@ final class CaseQuotations {
             .map(made -> "Recommendation: " + recommendation(row, made.id()))
             .toList()
         : findings;
+  }
+
+  private boolean isWithdrawn(ReviewSummary row) {
+    return view(row).stream()
+        .flatMap(view -> ReleaseStatus.all(view.history()).stream())
+        .anyMatch(
+            release ->
+                release.key().review().equals(row.review()) && release.withdrawal().isPresent());
   }
 
   String recommendation(ReviewSummary row, String id) {
@@ -173,9 +202,20 @@ final class CaseQuotations {
     return text.map(found -> checked(row, found)).orElse("Not recorded");
   }
 
+  /**
+   * A report has a wider audience than any earlier confirmation. Only sending it considers cases
+   * that are closed to the caller.
+   */
   private String checked(ReviewSummary row, String text) {
-    return source(row).filter(source -> source.details().matches(text)).isPresent()
-        ? PERSONAL
-        : text.strip();
+    DisclosureCheck.Matches matches =
+        check.search(
+            text,
+            SearchScope.ofPublic(
+                source(row).map(Source::details).orElseGet(CaseIdentifiers::none)));
+    boolean clear =
+        viewpoint.purpose() == Viewpoint.Purpose.RELEASE
+            ? matches.isEmpty()
+            : matches.shown().isEmpty();
+    return clear ? text.strip() : PERSONAL;
   }
 }

@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.audittrail.ReportQuotations;
+import org.candour.application.copies.ReportQuotations;
 import org.candour.application.journal.Redactor;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;

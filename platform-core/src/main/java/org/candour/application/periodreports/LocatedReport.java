@@ -171,4 +171,18 @@ record LocatedReport(
         ? PeriodReportView.State.AWAITING_APPROVAL
         : PeriodReportView.State.APPROVED;
   }
+
+  boolean isForScrutineer(String id) {
+    return template
+        .section(id)
+        .filter(section -> section.isForScrutineer(request.caller().framework().scrutinyPosts()))
+        .isPresent();
+  }
+
+  boolean canWrite(String section) {
+    return isDraft()
+        && (isForScrutineer(section)
+            ? request.caller().scrutineer()
+            : canEdit() || isAuthor(section));
+  }
 }

@@ -42,6 +42,7 @@ final class PeriodReportPaper {
                 ? new Passage.Words(paragraph.body())
                 : new Passage.Answer(paragraph.subheading(), paragraph.body()));
       }
+      section.byline().ifPresent(line -> passages.add(new Passage.Words(line)));
       if (section.isMissing() && draft) {
         passages.add(new Passage.Words("[The text of this section has not been written.]"));
       } else if (section.text().isEmpty() && section.tables().isEmpty()) {

@@ -36,6 +36,7 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.domain.time.ReportPeriod;
 import org.candour.engine.reports.PeriodReportStatus;
+import org.candour.engine.validation.Authority;
 
 /**
  * Drafts, edits and sends the reports on a year or quarter. A report is started by opening its
@@ -168,6 +169,11 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
                     person,
                     data.names().getOrDefault(person.value(), person.value()),
                     usual.filter(owner -> report.holds(person, owner)).isPresent()))
+        .filter(
+            author ->
+                !report.isForScrutineer(section)
+                    || Authority.at(report.request().now(), data.history(), data.appointments())
+                        .isScrutineer(author.person()))
         .sorted(Comparator.comparing(Author::name))
         .toList();
   }
@@ -238,7 +244,7 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
     }
     PeriodReportCommand.WriteSection write = (PeriodReportCommand.WriteSection) command;
     String text = ReportText.normalise(write.text());
-    if (report.canEdit() || report.isAuthor(write.section())) {
+    if (report.canWrite(write.section())) {
       if (!text.isEmpty()
           && text.equals(status.text(write.section()))
           && status.outstanding(write.section()).isEmpty()) {
@@ -280,12 +286,12 @@ public record PeriodReportService(CommandRunner runner, QueryRunner queries, Cas
 
   /** Attaches the report as the next version of its document, and sends that for approval. */
   public Outcome<PeriodReportView> send(
-      TenantUser user, ReportKey key, AttachmentService attachments) {
+      TenantUser user, ReportKey key, AttachmentService attachments, CommandOptions options) {
     Optional<ReportDispatch> dispatch = read(user, key, ReportDispatch::of);
     if (dispatch.isEmpty()) {
       return new Outcome.NotFound<>("report");
     }
-    List<Reason> refusal = dispatch.get().send(user, attachments, cases);
+    List<Reason> refusal = dispatch.get().send(user, attachments, cases, options);
     return refusal.isEmpty() ? current(user, key) : new Outcome.Refused<>(refusal);
   }
 }

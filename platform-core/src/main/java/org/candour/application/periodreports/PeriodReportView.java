@@ -76,6 +76,13 @@ public record PeriodReportView(
       return number + ". " + template.name();
     }
 
+    /** Returns the line that names its writer, if the policy says whose section it is. */
+    public Optional<String> byline() {
+      return writtenBy
+          .filter(name -> template.author().isPresent() && !text.isEmpty())
+          .map(name -> "Written by " + name + ".");
+    }
+
     public boolean isMissing() {
       return !template.optional() && text.isEmpty();
     }
@@ -100,5 +107,10 @@ public record PeriodReportView(
         .flatMap(section -> section.tables().stream())
         .filter(table -> table.id().equals(id))
         .findFirst();
+  }
+
+  /** Whether the caller can ask others to write sections. */
+  public boolean canRequest() {
+    return canEdit && reference.isPresent();
   }
 }

@@ -73,7 +73,7 @@ final class PeriodReportViewBuilder {
     List<PeriodReportView.Section> sections = new ArrayList<>();
     List<PeriodReportView.Gap> gaps = new ArrayList<>();
     for (PeriodReportTemplate.Section template : report.sections()) {
-      PeriodReportView.Section section = section(template, canEdit, tables);
+      PeriodReportView.Section section = section(template, tables);
       sections.add(section);
       if (frozenOn.isEmpty() && (section.isMissing() || section.request().isPresent())) {
         gaps.add(
@@ -109,7 +109,7 @@ final class PeriodReportViewBuilder {
   }
 
   private PeriodReportView.Section section(
-      PeriodReportTemplate.Section template, boolean canEdit, List<ReportTable> tables) {
+      PeriodReportTemplate.Section template, List<ReportTable> tables) {
     Optional<PeriodReportStatus> status = report.status();
     String id = template.id();
     return new PeriodReportView.Section(
@@ -126,7 +126,7 @@ final class PeriodReportViewBuilder {
                 asked ->
                     new PeriodReportView.Request(
                         asked.author(), name(asked.author()), asked.due())),
-        status.isPresent() && (canEdit || (report.isDraft() && report.isAuthor(id))),
+        status.isPresent() && report.canWrite(id),
         tables.stream().filter(table -> table.section().equals(id)).toList());
   }
 

@@ -103,7 +103,8 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
   }
 
   /** Attaches the PDF and completes the step. Returns the reasons if either is refused. */
-  List<Reason> send(TenantUser user, AttachmentService attachments, CaseService cases) {
+  List<Reason> send(
+      TenantUser user, AttachmentService attachments, CaseService cases, CommandOptions options) {
     if (ready.isEmpty()) {
       return refusal;
     }
@@ -115,7 +116,7 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
       IncomingFile file =
           new IncomingFile(
               ready.get().paper().fileName() + ".pdf", new ByteArrayInputStream(pdf.toByteArray()));
-      outcome = attachments.attach(user, target, file, CommandOptions.now());
+      outcome = attachments.attach(user, target, file, options.forFollowUp(EntryBasis.ACT));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -195,7 +195,7 @@ record ReviewLists(DraftContext draft, PeriodReportTemplate.Section section, Str
     if (review.imported()) {
       draft.gap(
           section,
-          "Text from imported reviews has not been searched for names. Check that it identifies no one before you send the report.");
+          "Text from imported reviews has not been searched for the names of their own subjects. Check that it identifies no one before you send the report.");
     }
   }
 

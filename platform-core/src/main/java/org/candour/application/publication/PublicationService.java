@@ -6,17 +6,16 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import org.candour.application.business.BusinessService;
+import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
-import org.candour.application.cases.CaseView;
 import org.candour.application.cdi.SingletonBean;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.TenantUser;
 import org.candour.application.files.FileStorageConfig;
-import org.candour.application.files.FileView;
 import org.candour.application.files.StoredFileService;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
@@ -29,10 +28,8 @@ import org.candour.application.store.Store;
 import org.candour.application.store.publication.ReleaseRepository;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.document.inspect.InspectedText;
-import org.candour.document.upload.UploadReader;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.JournalEntry;
-import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
@@ -49,9 +46,6 @@ public class PublicationService {
   private final QueryRunner queries;
   private final StoredFileService files;
 
-  /** A view, with the details of the case that its searches look for. */
-  private record Loaded(PublicationView view, CaseIdentifiers identifiers) {}
-
   @Inject
   public PublicationService(
       Store store, ReferenceDataCache cache, InstantSource clock, FileStorageConfig storage) {
@@ -62,99 +56,66 @@ public class PublicationService {
 
   /** Returns a case's releases with their searches. Empty if the user has none to see. */
   public Optional<PublicationView> view(TenantUser user, String reference) {
-    return load(user, reference).map(loaded -> searched(user, loaded));
+    Optional<PublicationView> unsearched = viewWithoutSearch(user, reference);
+    if (unsearched.stream()
+        .flatMap(view -> view.releases().stream())
+        .noneMatch(release -> DraftSearch.isFor(user.person(), release))) {
+      return unsearched;
+    }
+    Map<String, InspectedText> texts = readDrafts(user, unsearched);
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) ->
+            new PublicationViewBuilder(request, opened)
+                .build()
+                .map(
+                    view ->
+                        view.withReleases(
+                            view.releases().stream()
+                                .map(new DraftSearch(request, opened, view, texts)::searched)
+                                .toList())));
   }
 
   /** Returns a case's releases without reading any file. */
   public Optional<PublicationView> viewWithoutSearch(TenantUser user, String reference) {
-    return load(user, reference).map(Loaded::view);
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) -> new PublicationViewBuilder(request, opened).build());
   }
 
-  private Optional<Loaded> load(TenantUser user, String reference) {
-    return queries.ofCase(user, ReadKind.CASE, reference, PublicationService::load);
+  private Map<String, InspectedText> readDrafts(TenantUser user, Optional<PublicationView> view) {
+    return view.stream()
+        .flatMap(found -> found.releases().stream())
+        .filter(release -> DraftSearch.isFor(user.person(), release))
+        .flatMap(release -> release.draftFiles().stream())
+        .map(offered -> offered.file().file())
+        .distinct()
+        .collect(
+            Collectors.toMap(
+                AttachedFile::id,
+                file -> files.inspect(user.partnership(), file.id(), file.type(), file.length())));
   }
 
-  private static Optional<Loaded> load(RequestContext request, RequestContext.OpenedCase opened) {
-    PublicationViewBuilder builder = new PublicationViewBuilder(request, opened);
-    return builder.build().map(view -> new Loaded(view, builder.identifiers()));
-  }
-
-  private PublicationView searched(TenantUser user, Loaded loaded) {
-    return loaded
-        .view()
-        .withReleases(
-            loaded.view().releases().stream()
-                .map(release -> searched(user, release, loaded))
-                .toList());
-  }
-
-  private ReleaseView searched(TenantUser user, ReleaseView release, Loaded loaded) {
-    CaseView view = loaded.view().caseView();
-    boolean checks =
-        release
-            .status()
-            .submitted()
-            .filter(sent -> sent.checker().equals(user.person()))
-            .isPresent();
-    return release
-        .status()
-        .draft()
-        .filter(draft -> (release.canManage() || checks) && release.problems().isEmpty())
-        .map(
-            draft ->
-                release.withSearch(
-                    ReleaseSearch.of(
-                        loaded.identifiers(),
-                        CaseIdentifiers.of(
-                            view.reference(), view.history(), view.framework().agencies()),
-                        draft,
-                        release.draftFiles().stream().map(ReleaseView.OfferedFile::file).toList(),
-                        file -> read(user.partnership(), file))))
-        .orElse(release);
-  }
-
-  /**
-   * Searches what publishing a meeting would show for the details of the cases that its body has
-   * dealt with. Empty for anyone outside the business unit, and if the body does not meet in
-   * public.
-   */
-  public Optional<ReleaseSearch> searchMeeting(TenantUser user, String body, String meeting) {
-    return new BusinessService(runner, queries)
-        .preview(user, body, meeting)
-        .flatMap(
-            preview ->
-                new MeetingSearch(queries, user, body)
-                    .of(
-                        preview.release(),
-                        paper ->
-                            read(
-                                user.partnership(),
-                                paper.id(),
-                                paper.mediaType(),
-                                paper.length())));
-  }
-
-  private InspectedText read(PartnershipId partnership, FileView file) {
-    return read(partnership, file.id(), file.file().type(), file.file().length());
-  }
-
-  private InspectedText read(PartnershipId partnership, String id, String type, long length) {
-    return new UploadReader(partnership.value())
-        .storedText(files.content(partnership, id, length), type);
+  /** Returns the service for the public part of one meeting. */
+  public MeetingPublisher ofMeeting(TenantUser user, String body, String meeting) {
+    return new MeetingPublisher(runner, queries, files, user, body, meeting);
   }
 
   /** Executes a command. Its result has no search, so a withdrawal never waits for one. */
   public Outcome<PublicationView> execute(
       TenantUser user, String reference, PublicationCommand command, CommandOptions options) {
-    Optional<Loaded> checked = Optional.empty();
+    Optional<PublicationView> checked = Optional.empty();
     if (command instanceof PublicationCommand.SubmitRelease
         || command instanceof PublicationCommand.ConfirmRelease
         || command instanceof PublicationCommand.PublishRelease) {
-      checked =
-          load(user, reference)
-              .map(loaded -> new Loaded(searched(user, loaded), loaded.identifiers()));
+      checked = viewWithoutSearch(user, reference);
     }
-    Optional<Loaded> before = checked;
+    Optional<PublicationView> before = checked;
+    Map<String, InspectedText> texts = readDrafts(user, before);
     List<ReleaseRow.PublicFile> copies = copyFiles(user, command, before);
     // A copy that no release lists is removed with the uploads that were never attached.
     return runner.write(
@@ -162,7 +123,7 @@ public class PublicationService {
         command,
         options,
         Optional.of(reference),
-        context -> write(context, reference, command, before, copies),
+        context -> write(context, reference, command, before, texts, copies),
         where ->
             viewWithoutSearch(user, where)
                 .<Outcome<PublicationView>>map(Outcome.Done::new)
@@ -170,12 +131,12 @@ public class PublicationService {
   }
 
   private List<ReleaseRow.PublicFile> copyFiles(
-      TenantUser user, PublicationCommand command, Optional<Loaded> checked) {
+      TenantUser user, PublicationCommand command, Optional<PublicationView> checked) {
     if (!(command instanceof PublicationCommand.PublishRelease publish) || !publish.hosted()) {
       return List.of();
     }
     return checked
-        .flatMap(loaded -> loaded.view().release(command.review(), command.step()))
+        .flatMap(view -> view.release(command.review(), command.step()))
         .filter(release -> release.canManage() && release.problems().isEmpty())
         .filter(release -> release.status().stage() == ReleaseStatus.Stage.CONFIRMED)
         .stream()
@@ -200,27 +161,32 @@ public class PublicationService {
       CommandContext context,
       String reference,
       PublicationCommand command,
-      Optional<Loaded> checked,
+      Optional<PublicationView> checked,
+      Map<String, InspectedText> texts,
       List<ReleaseRow.PublicFile> copies) {
     CaseCommandHandler cases = new CaseCommandHandler(context);
     RequestContext.OpenedCase opened = cases.find(reference);
-    Loaded now = load(context.request(), opened).orElseThrow(PublicationService::notFound);
-    ReleaseView release =
-        now.view()
-            .release(command.review(), command.step())
+    PublicationView now =
+        new PublicationViewBuilder(context.request(), opened)
+            .build()
             .orElseThrow(PublicationService::notFound);
+    ReleaseView release =
+        now.release(command.review(), command.step()).orElseThrow(PublicationService::notFound);
+    DraftSearch search = new DraftSearch(context.request(), opened, now, texts);
     if (checked.isPresent()) {
-      release = withEarlierSearch(release, now, checked.get());
+      requireUnchanged(release.status(), checked.get());
+      release = search.searched(release);
     }
     List<JournalEntry> journal =
         cases
             .append(
                 opened.row(),
                 opened.journal(),
-                new ReleaseEventMapper(now.view(), release, context).eventsFor(command))
+                new ReleaseEventMapper(now, release, context).eventsFor(command))
             .entries();
     ReleaseRepository releases = context.tx().repository(ReleaseRepository.class);
     if (command instanceof PublicationCommand.PublishRelease) {
+      search.requireCovered(release);
       ReleaseStatus status = ReleaseStatus.of(command.review(), command.step(), journal);
       if (!release.rules().toEveryAgency()) {
         releases.save(
@@ -240,23 +206,17 @@ public class PublicationService {
         opened.row().reference());
   }
 
-  /** The search and the copies count only if nothing that they depend on has changed since. */
-  private static ReleaseView withEarlierSearch(ReleaseView release, Loaded now, Loaded checked) {
-    ReviewStepKey key = release.status().key();
-    return checked
-        .view()
-        .release(key.review(), key.step())
-        .filter(
-            earlier ->
-                earlier.status().equals(release.status())
-                    && checked.identifiers().equals(now.identifiers()))
-        .map(earlier -> earlier.search().map(release::withSearch).orElse(release))
-        .orElseThrow(
-            () ->
-                ReleaseEventMapper.refusal(
-                    List.of(
-                        Reason.integrity("draft", "The case changed while it was being checked.")
-                            .withRemedy("Try again."))));
+  /** The files that were read and copied count only if the draft has not changed since. */
+  private static void requireUnchanged(ReleaseStatus now, PublicationView checked) {
+    if (checked
+        .release(now.key().review(), now.key().step())
+        .filter(earlier -> earlier.status().equals(now))
+        .isEmpty()) {
+      throw ReleaseEventMapper.refusal(
+          List.of(
+              Reason.integrity("draft", "The case changed while it was being checked.")
+                  .withRemedy("Try again.")));
+    }
   }
 
   private static ReleaseRow row(

@@ -3,7 +3,6 @@ package org.candour.application.publication;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ import org.candour.application.files.AttachmentService;
 import org.candour.application.files.FileView;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.publication.ReleaseRepository;
-import org.candour.domain.body.Agency;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
@@ -84,12 +82,6 @@ final class PublicationViewBuilder {
                 view.assessment().facts(),
                 view.history()),
             releases));
-  }
-
-  CaseIdentifiers identifiers() {
-    Map<String, Agency> agencies = new HashMap<>(view.framework().agencies());
-    agencies.putAll(request.caller().framework().agencies());
-    return CaseIdentifiers.of(view.reference(), opened.journal().entries(), agencies);
   }
 
   private ReleaseView release(ReviewStatus review, StepStatus step) {

@@ -99,11 +99,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
     if (command.checker().filter(release.checkers()::contains).isEmpty()) {
       reasons.add(Reason.input("checker", "Select a second person to confirm the publication."));
     }
-    if (search.unchecked() > 0 && !command.lookedAtUnchecked()) {
-      reasons.add(
-          Reason.input(
-              "looked", "Confirm that you have looked at everything that could not be searched."));
-    }
+    search.unlessLookedAt(command.lookedAtUnchecked()).ifPresent(reasons::add);
     refuse(reasons);
     return new PublicationEvent.ReleaseSubmitted(
         command.review(),
@@ -181,8 +177,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
       refuse(
           List.of(
               Reason.integrity(
-                      "draft",
-                      "Details have been added to the case, and the search now finds more of them.")
+                      "draft", "The search now finds more details than it did when this was sent.")
                   .withRemedy("The publication must be checked and sent for confirmation again.")));
     }
   }

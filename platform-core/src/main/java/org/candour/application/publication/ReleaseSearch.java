@@ -1,22 +1,32 @@
 package org.candour.application.publication;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.files.FileView;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.disclosure.DisclosureCheck;
+import org.candour.application.disclosure.SearchScope;
+import org.candour.application.identifiers.CaseIdentifiers;
+import org.candour.application.identifiers.IdentifierMatch;
 import org.candour.document.inspect.InspectedText;
 import org.candour.document.inspect.TextBlock;
-import org.candour.document.inspect.TextLocation;
-import org.candour.document.inspect.UncheckedKind;
-import org.candour.engine.publication.ReleaseDraft;
+import org.candour.domain.rule.Reason;
 
 /**
- * The result of searching a draft for the details of its case.
+ * The result of the disclosure check on something that is to be published, for one person.
  *
  * @param parts the public page's own text, then each file
- * @param searchedFor the details that were looked for, as far as the user may see them
+ * @param searchedFor the details of its own case that were looked for, as far as the person may see
+ *     them
+ * @param closed whether it also matches a case that is closed to the person, who must not be shown
+ *     this
  */
-public record ReleaseSearch(List<Part> parts, List<Sought> searchedFor) {
+public record ReleaseSearch(
+    List<Part> parts, List<CaseIdentifiers.Sought> searchedFor, boolean closed) {
+  static final String PAGE = "Text of the public page";
+
   /** The most matches that are listed for one file. All are counted. */
   private static final int MAX_LISTED = 100;
 
@@ -33,53 +43,47 @@ public record ReleaseSearch(List<Part> parts, List<Sought> searchedFor) {
   public record Part(
       String name, List<IdentifierMatch> matches, int total, List<String> unchecked) {}
 
-  /** The details of one kind that were looked for. */
-  public record Sought(IdentifierKind kind, List<String> details) {}
-
-  /** Opens a file's content. */
-  interface Reader {
-    InspectedText read(FileView file);
+  /** A text or file to search. */
+  record Source(String name, List<TextBlock> blocks, List<String> unchecked) {
+    /** Takes a file's text from those that were read before the transaction began. */
+    static Source ofFile(String name, String id, Map<String, InspectedText> read) {
+      InspectedText text = read.get(id);
+      return text == null
+          ? new Source(name, List.of(), List.of("the whole file, which has only just been added"))
+          : new Source(
+              name,
+              text.blocks(),
+              text.unchecked().entrySet().stream()
+                  .map(kind -> kind.getKey().describe(kind.getValue()))
+                  .toList());
+    }
   }
 
   static ReleaseSearch of(
-      CaseIdentifiers identifiers,
-      CaseIdentifiers visible,
-      ReleaseDraft draft,
-      List<FileView> files,
-      Reader reader) {
-    IdentifierSearch search = new IdentifierSearch(identifiers.withNames(draft.otherNames()));
+      DisclosureCheck check,
+      List<Source> sources,
+      CaseIdentifiers own,
+      List<CaseIdentifiers.Sought> listed) {
     List<Part> parts = new ArrayList<>();
-    parts.add(
-        part(
-            "Text of the public page",
-            search,
-            List.of(
-                TextBlock.of(TextLocation.TITLE, draft.title()),
-                TextBlock.of(TextLocation.SUMMARY, draft.summary()),
-                TextBlock.of(TextLocation.RELEASE_DETAILS, draft.reviewer()),
-                TextBlock.of(TextLocation.RELEASE_DETAILS, draft.editionNote())),
-            Map.of()));
-    for (FileView file : files) {
-      InspectedText text = reader.read(file);
-      parts.add(part(file.name(), search, text.blocks(), text.unchecked()));
+    boolean closed = false;
+    for (Source source : sources) {
+      List<DisclosureCheck.Matches> results =
+          check.search(
+              source.blocks().stream().map(TextBlock::text).toList(), SearchScope.ofPublic(own));
+      Set<IdentifierMatch> matches = new LinkedHashSet<>();
+      for (int i = 0; i < results.size(); i++) {
+        TextBlock block = source.blocks().get(i);
+        results.get(i).shown().forEach(hit -> hit.describe(block).ifPresent(matches::add));
+        closed |= !results.get(i).closed().isEmpty();
+      }
+      parts.add(
+          new Part(
+              source.name(),
+              matches.stream().limit(MAX_LISTED).toList(),
+              matches.size(),
+              source.unchecked()));
     }
-    return new ReleaseSearch(parts, visible.withNames(draft.otherNames()).listed());
-  }
-
-  static Part part(
-      String name,
-      IdentifierSearch search,
-      List<TextBlock> blocks,
-      Map<UncheckedKind, Integer> unchecked) {
-    List<IdentifierMatch> matches =
-        blocks.stream().flatMap(block -> search.in(block).stream()).distinct().toList();
-    return new Part(
-        name,
-        matches.stream().limit(MAX_LISTED).toList(),
-        matches.size(),
-        unchecked.entrySet().stream()
-            .map(kind -> kind.getKey().describe(kind.getValue()))
-            .toList());
+    return new ReleaseSearch(parts, listed, closed);
   }
 
   public int matches() {
@@ -89,5 +93,27 @@ public record ReleaseSearch(List<Part> parts, List<Sought> searchedFor) {
   /** Returns the number of entries in the lists of what could not be read. */
   public int unchecked() {
     return parts.stream().mapToInt(part -> part.unchecked().size()).sum();
+  }
+
+  /**
+   * Rolls back unless this person's reason, given for so many matches, covers all that there are
+   * now.
+   */
+  void requireCoveredBy(int confirmed) {
+    if (closed || matches() > confirmed) {
+      throw ReleaseEventMapper.refusal(
+          List.of(
+              Reason.integrity("draft", "This needs a further check before it can be published.")
+                  .withRemedy(
+                      "Ask a member of the business unit who has no conflict of interest to check it and send it for confirmation again.")));
+    }
+  }
+
+  Optional<Reason> unlessLookedAt(boolean looked) {
+    return unchecked() > 0 && !looked
+        ? Optional.of(
+            Reason.input(
+                "looked", "Confirm that you have looked at everything that could not be searched."))
+        : Optional.empty();
   }
 }

@@ -4,11 +4,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.candour.application.identifiers.CaseIdentifiers;
 import org.candour.application.journal.JournalReader;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.PartnershipData.Journal;
@@ -16,8 +18,11 @@ import org.candour.application.store.CaseRow;
 import org.candour.application.store.Store;
 import org.candour.application.store.StoredEntry;
 import org.candour.application.store.StoredValue;
+import org.candour.application.store.disclosure.DisclosureRepository;
+import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.proof.ByteString;
@@ -32,6 +37,7 @@ public final class CaseLoader {
   private final Set<String> written = new HashSet<>();
   private final CaseJournalCache cache;
   private final AssessmentCache assessments;
+  private final IdentifierCache identifiers;
 
   CaseLoader(
       PartnershipId partnership, Store.Tx tx, PartnershipData data, ReferenceDataCache node) {
@@ -40,6 +46,7 @@ public final class CaseLoader {
     this.data = data;
     this.cache = node.caseJournals();
     this.assessments = node.assessments();
+    this.identifiers = node.identifiers();
   }
 
   /** Loads a case, caching it until it is written to. */
@@ -115,6 +122,7 @@ public final class CaseLoader {
   void erased(String subject) {
     markChanged(subject);
     assessments.evict(partnership);
+    identifiers.evict(partnership);
   }
 
   /** Marks a case as written to, which evicts it from this transaction's cache. */
@@ -141,6 +149,40 @@ public final class CaseLoader {
         ? new BatchedCases(
             rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadCachedBatch)
         : inBatches(rows);
+  }
+
+  /** Returns the identifiers of every case and matter, without checking access. */
+  public Map<CaseRow, CaseIdentifiers> allIdentifiers() {
+    Map<CaseRow, CaseIdentifiers> all = new LinkedHashMap<>();
+    List<CaseRow> missing = new ArrayList<>();
+    for (CaseRow row : tx.repository(DisclosureRepository.class).everyRecord(partnership)) {
+      identifiers
+          .get(partnership, row)
+          .ifPresentOrElse(found -> all.put(row, found), () -> missing.add(row));
+    }
+    List<StoredCase> loaded = inBatches(missing);
+    for (int i = 0; i < missing.size(); i++) {
+      CaseRow row = missing.get(i);
+      CaseIdentifiers found = identifiersIn(row, loaded.get(i).caseFile().journal());
+      all.put(row, found);
+      identifiers.put(partnership, row, found);
+    }
+    return all;
+  }
+
+  /** Returns the identifiers in these entries of a case or matter. */
+  public CaseIdentifiers identifiersIn(CaseRow row, List<JournalEntry> entries) {
+    List<Framework> versions = data.history().versions();
+    return isMatter(row.kind())
+        ? CaseIdentifiers.ofMatter(entries)
+        : CaseIdentifiers.of(
+            row.reference(), entries, versions.get(versions.size() - 1).agencies());
+  }
+
+  /** Whether any version of the policy has this type as a matter. */
+  public boolean isMatter(String type) {
+    return data.history().versions().stream()
+        .anyMatch(version -> version.pathway(type).filter(ReviewType::isMatter).isPresent());
   }
 
   private List<StoredCase> loadBatch(List<CaseRow> rows) {

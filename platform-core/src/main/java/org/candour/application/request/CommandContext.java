@@ -23,10 +23,22 @@ import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.proof.ByteString;
 
-/** The context in which a command executes: the request and the command's options. */
-public record CommandContext(RequestContext request, CommandOptions terms) {
+/**
+ * The context in which a command executes: the request and the command's options.
+ *
+ * @param fileTexts for checking a file that it attaches, and for finding copies of what it erases
+ */
+public record CommandContext(RequestContext request, CommandOptions terms, FileTexts fileTexts) {
   /** The id of the answer that stores the reason for overriding a rule. */
   private static final String WHY = "why";
+
+  public CommandContext(RequestContext request, CommandOptions terms) {
+    this(request, terms, FileTexts.NONE);
+  }
+
+  public CommandContext withNamesChecked(boolean checked) {
+    return new CommandContext(request, terms.withNamesChecked(checked));
+  }
 
   public Caller caller() {
     return request.caller();
@@ -72,7 +84,7 @@ public record CommandContext(RequestContext request, CommandOptions terms) {
         actor,
         terms.basis(),
         terms.why(),
-        terms.allowsGaps());
+        terms.strictness());
   }
 
   /**

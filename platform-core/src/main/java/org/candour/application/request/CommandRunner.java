@@ -38,9 +38,16 @@ public final class CommandRunner {
   private final Store store;
   private final ReferenceDataCache cache;
   private final InstantSource clock;
+  private final FileTexts fileTexts;
   private final RefusalChainWriter refusals;
 
   public CommandRunner(Store store, ReferenceDataCache cache, InstantSource clock) {
+    this(store, cache, clock, FileTexts.NONE);
+  }
+
+  public CommandRunner(
+      Store store, ReferenceDataCache cache, InstantSource clock, FileTexts fileTexts) {
+    this.fileTexts = fileTexts;
     this.store = store;
     this.cache = cache;
     this.clock = clock;
@@ -155,7 +162,7 @@ public final class CommandRunner {
   }
 
   /** Returns the outcome lazily, because a replay runs in a transaction of its own. */
-  private static <T> Supplier<Outcome<T>> executeOnce(
+  private <T> Supplier<Outcome<T>> executeOnce(
       TenantUser user,
       Prepared<T> prepared,
       Optional<String> subject,
@@ -198,7 +205,7 @@ public final class CommandRunner {
     return tx.requests().reply(user.partnership(), user.person(), command.operation(), key);
   }
 
-  private static <T> Outcome<T> execute(
+  private <T> Outcome<T> execute(
       TenantUser user,
       Command command,
       CommandOptions options,
@@ -225,10 +232,10 @@ public final class CommandRunner {
     return new Outcome.Done<>(written.result());
   }
 
-  private static <T> Written<T> execute(
+  private <T> Written<T> execute(
       RequestContext request, CommandOptions options, Optional<String> subject, Work<T> work) {
     try {
-      return work.in(new CommandContext(request, options));
+      return work.in(new CommandContext(request, options, fileTexts));
     } catch (RollbackException rollback) {
       throw isRefusal(rollback.outcome())
           ? rollback.about(subject.flatMap(asked -> resolveSubject(request, asked)))
@@ -349,5 +356,9 @@ public final class CommandRunner {
 
   private static Optional<String> rule(Reason reason) {
     return reason.rule().map(r -> r.id().value());
+  }
+
+  public FileTexts fileTexts() {
+    return fileTexts;
   }
 }

@@ -319,7 +319,8 @@ public final class PartnershipData {
         assessment.reviews().stream().collect(Collectors.toMap(r -> r.review(), r -> r.version())),
         assessment.reviews().stream()
             .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
-        Engine.access(file.caseFile()).excluded().keySet());
+        Engine.access(file.caseFile()).excluded().keySet(),
+        person -> Engine.mustDeclare(file.caseFile(), assessment, person));
   }
 
   /** Returns the people who have an email address. */

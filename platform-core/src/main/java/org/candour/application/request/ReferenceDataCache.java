@@ -52,6 +52,7 @@ public class ReferenceDataCache {
   private final CaseJournalCache caseJournals = new CaseJournalCache();
   private final AssessmentCache assessments = new AssessmentCache();
   private final SharedJournalCache sharedJournals = new SharedJournalCache();
+  private final IdentifierCache identifiers = new IdentifierCache();
   private final PolicyTextService texts;
 
   @Inject
@@ -198,6 +199,10 @@ public class ReferenceDataCache {
 
   SharedJournalCache sharedJournals() {
     return sharedJournals;
+  }
+
+  IdentifierCache identifiers() {
+    return identifiers;
   }
 
   CaseJournalCache caseJournals() {

@@ -16,6 +16,7 @@ import org.candour.engine.access.AccessDecision;
 import org.candour.engine.access.AccessProfile;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.meetings.MeetingStatus;
 
 /**
  * The context of one request by a user with a role in a partnership, within one transaction.
@@ -114,5 +115,13 @@ public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, I
   public boolean isExcluded(String caseId) {
     LoadedCase file = data.cases().load(caseId, now);
     return Engine.access(file.caseFile()).excluded().containsKey(person());
+  }
+
+  /** Whether they read an agenda item's review in full, or receive its report. */
+  public boolean considers(MeetingStatus.ItemStanding item) {
+    LoadedCase file = data.cases().load(item.caseId(), now);
+    return hasAccess(item.caseId())
+        && Engine.visibility(file.caseFile(), file.assessment(), person())
+            .considers(item.review(), item.step());
   }
 }

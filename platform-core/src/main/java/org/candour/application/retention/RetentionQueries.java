@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.copies.Copies;
 import org.candour.application.erasure.ErasureImpact;
 import org.candour.application.people.PartnershipJournal;
 import org.candour.application.request.CommandContext;
+import org.candour.application.request.FileTexts;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
 import org.candour.application.retention.RetentionView.Row;
@@ -46,7 +48,7 @@ import org.candour.engine.validation.Ruling;
  * Reads the retention status of cases, meetings and people, and works out what erasing one would
  * involve.
  */
-record RetentionQueries(RequestContext request) {
+record RetentionQueries(RequestContext request, FileTexts fileTexts) {
   /** The fixed reason recorded for an erasure at the end of the retention period. */
   private static final Map<String, Value> EXPIRY_REASON =
       Map.of(RetentionEvent.REASON, new Value.Text("The retention period has ended."));
@@ -199,7 +201,17 @@ record RetentionQueries(RequestContext request) {
         row,
         retentionStatus,
         notes.stream().mapToInt(caseNotes -> caseNotes.erasure().erased().size()).sum(),
-        ErasureImpact.ofRecord(request, opened.row().id(), opened.journal().entries()),
+        ErasureImpact.ofRecord(request, opened.row().id(), opened.journal().entries())
+            .with(
+                against.isEmpty()
+                    ? new Copies(
+                            request,
+                            fileTexts,
+                            opened.row(),
+                            opened.journal().entries(),
+                            retentionStatus.personal())
+                        .listed()
+                    : List.of()),
         against);
   }
 

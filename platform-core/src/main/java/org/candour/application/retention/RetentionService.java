@@ -64,9 +64,9 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
             records(request).map(retentionQueries -> retentionQueries.view(opened)));
   }
 
-  private static Optional<RetentionQueries> records(RequestContext request) {
+  private Optional<RetentionQueries> records(RequestContext request) {
     return request.caller().inBusinessUnit()
-        ? Optional.of(new RetentionQueries(request))
+        ? Optional.of(new RetentionQueries(request, runner.fileTexts()))
         : Optional.empty();
   }
 
@@ -99,7 +99,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
   }
 
   private static RetentionView onCase(CommandContext context, String reference, Command command) {
-    RetentionQueries queries = new RetentionQueries(context.request());
+    RetentionQueries queries = new RetentionQueries(context.request(), context.fileTexts());
     CaseCommandHandler cases = new CaseCommandHandler(context);
     RequestContext.OpenedCase opened = cases.find(reference);
     Optional<JournalEvent> hold = hold(command, Optional.empty(), Optional.empty());
@@ -136,7 +136,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
 
   private static RetentionView onMeeting(
       CommandContext context, RetainedRecordId.Meeting of, Command command) {
-    RetentionQueries queries = new RetentionQueries(context.request());
+    RetentionQueries queries = new RetentionQueries(context.request(), context.fileTexts());
     List<JournalEntry> entries =
         queries
             .entries(of)
@@ -160,7 +160,7 @@ public record RetentionService(CommandRunner runner, QueryRunner queries) {
 
   private static RetentionView onPerson(
       CommandContext context, RetainedRecordId.Person of, Command command) {
-    RetentionQueries queries = new RetentionQueries(context.request());
+    RetentionQueries queries = new RetentionQueries(context.request(), context.fileTexts());
     RetentionStatus retentionStatus =
         queries
             .people()

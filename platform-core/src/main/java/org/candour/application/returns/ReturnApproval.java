@@ -12,12 +12,14 @@ import org.candour.application.request.RollbackException;
 import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.application.store.returns.ReturnApprovalRow;
 import org.candour.application.store.returns.ReturnKey;
+import org.candour.domain.form.Option;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.participants.PendingTask;
+import org.candour.engine.validation.Strictness;
 import org.candour.proof.ByteString;
 
 /**
@@ -52,6 +54,12 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
       throw refused(
           Reason.input("manager", "This return does not need a manager’s approval.")
               .withRemedy("Send it yourself."));
+    }
+    List<Option> types = ((Step.Obligation) status.step()).answers();
+    if (context.terms().strictness() == Strictness.FULL
+        && !types.isEmpty()
+        && types.stream().noneMatch(type -> askForWord.answer().equals(Optional.of(type.id())))) {
+      throw refused(Reason.input("answer", "Select the type of return."));
     }
     boolean eligible =
         new AgencyColleagueFinder(context.request(), opened)

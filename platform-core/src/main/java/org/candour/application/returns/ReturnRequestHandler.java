@@ -268,7 +268,8 @@ final class ReturnRequestHandler {
               why,
               Optional.empty(),
               Optional.empty(),
-              context.terms().allowsGaps());
+              context.terms().strictness(),
+              context.terms().matchReason());
       new CaseCommandHandler(new CommandContext(context.request(), options))
           .append(opened.row(), opened.journal(), events);
     }
@@ -276,8 +277,7 @@ final class ReturnRequestHandler {
 
   /** Returns the context without the reason, which concerns the case and must stay in it. */
   private CommandContext plain() {
-    return new CommandContext(
-        context.request(), CommandOptions.now().allowingGaps(context.terms().allowsGaps()));
+    return new CommandContext(context.request(), context.terms().forFollowUp(EntryBasis.ACT));
   }
 
   private RequestContext.OpenedCase open() {

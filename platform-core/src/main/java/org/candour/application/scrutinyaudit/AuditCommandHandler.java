@@ -15,7 +15,6 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.ScrutinyAuditCommand;
 import org.candour.application.meetings.MatterFollowUp;
 import org.candour.application.people.PartnershipJournal;
-import org.candour.application.publication.NameCheck;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RollbackException;
 import org.candour.application.scrutiny.AuditSampler;
@@ -270,9 +269,7 @@ record AuditCommandHandler(CommandContext context, Audit audit) {
     }
     ScrutinyAuditEvent.ScrutinyReportSubmitted report = ScrutinyReport.assemble(audit, work);
     checkCitations(report.answers());
-    if (!command.namesChecked()) {
-      checkNames(report, work);
-    }
+
     List<JournalEvent> events = new ArrayList<>(List.of(report));
     String review = audit.review().review();
     String step = audit.reportStep().id();
@@ -291,31 +288,15 @@ record AuditCommandHandler(CommandContext context, Audit audit) {
     }
     events.add(
         new ProgressEvent.StepDone(review, step, Optional.empty(), Optional.empty(), Map.of()));
-    CaseCommandHandler.UpdatedCase updated = append(events);
+    CaseCommandHandler.UpdatedCase updated =
+        new CaseCommandHandler(context.withNamesChecked(command.namesChecked()))
+            .append(audit.opened().row(), audit.opened().journal(), events);
     for (SampledCase sampled : audit.cases().stream().flatMap(Optional::stream).toList()) {
       Map<String, Value> answers = new HashMap<>(sampled.answers());
       answers.putAll(sampled.ownDecision());
       append(sampled, new ScrutinyAuditEvent.WorksheetFiled(audit.reference(), answers));
     }
     MatterFollowUp.after(context, updated.row(), updated.assessment());
-  }
-
-  private void checkNames(JournalEvent report, AuditView.Work work) {
-    String text =
-        String.join(
-            "\n",
-            Audit.text(report.answers(), ScrutinyAuditEvent.FINDINGS),
-            work.conclusions(),
-            String.join("\n", work.recommendations()));
-    List<String> found =
-        audit.cases().stream()
-            .flatMap(Optional::stream)
-            .flatMap(sampled -> new WorksheetBuilder(sampled).namesIn(text).stream())
-            .distinct()
-            .toList();
-    if (!found.isEmpty()) {
-      throw refusal(NameCheck.reason("names-checked", found));
-    }
   }
 
   private AuditView.Work work(long revision) {

@@ -12,7 +12,6 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.cases.CaseViewBuilder;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.FileView;
-import org.candour.application.publication.NameCheck;
 import org.candour.application.reports.ReviewRecord;
 import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
@@ -70,11 +69,6 @@ final class WorksheetBuilder {
                 loaded.assessment());
     this.review = sampled.decision().review();
     this.papers = sampled.decision().papers(view.history());
-  }
-
-  /** Returns the words of a text that match the details that the auditor can see in the case. */
-  List<String> namesIn(String text) {
-    return NameCheck.matches(view, text);
   }
 
   Worksheet build(AuditView audit, int position) {

@@ -3,7 +3,6 @@ package org.candour.application.sharednotes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.audit.SubjectNameCheck;
 import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
@@ -38,12 +37,7 @@ public record SharedNoteService(CommandRunner runner, QueryRunner queries) {
               opened.journal(),
               List.of(new NoteEvent.CaseNoteAdded(Map.of(NoteEvent.CaseNoteAdded.TEXT, text))));
           RequestContext.OpenedCase updated = handler.find(reference);
-          SubjectNameCheck.check(
-              context.request(),
-              opened,
-              updated.journal().entries().stream()
-                  .skip(opened.journal().entries().size())
-                  .toList());
+
           CaseView view = new CaseViewBuilder(context.request()).ofCase(updated, Optional.empty());
           return new CommandRunner.Written<>(view, opened.row().reference());
         },

@@ -15,6 +15,7 @@ public interface HomeListRepository {
     RETURNED_DRAFTS,
     REPORT_TASKS,
     COMMENT_TASKS,
+    DISCLOSURE_TASKS,
     MINUTES,
     RETURN_APPROVALS,
     SETUP_TASKS,

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.candour.application.identifiers.PersonName;
+import org.candour.application.identifiers.WordIndex;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.document.pdf.Passage;
 

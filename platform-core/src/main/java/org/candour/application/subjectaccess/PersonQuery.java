@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.candour.application.identifiers.PersonName;
+import org.candour.application.identifiers.WordIndex;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.time.LondonTime;
 

@@ -13,6 +13,8 @@ import org.candour.application.command.TenantUser;
 import org.candour.application.files.AttachmentSearch;
 import org.candour.application.files.AttachmentService;
 import org.candour.application.files.FileView;
+import org.candour.application.identifiers.PersonName;
+import org.candour.application.identifiers.WordIndex;
 import org.candour.application.request.QueryRunner;
 import org.candour.engine.text.NameComparator;
 

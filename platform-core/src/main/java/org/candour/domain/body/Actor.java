@@ -8,4 +8,8 @@ import org.candour.domain.tenancy.PersonId;
  * the partnership's team.
  */
 @Stored
-public record Actor(PersonId person, String capacity) {}
+public record Actor(PersonId person, String capacity) {
+  /** The author of the entries that the service writes itself. It can read no case. */
+  public static final Actor SERVICE =
+      new Actor(new PersonId("operator of the service"), "Operator of the service");
+}

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
 
 /** An event in a body's journal about ordinary business: anything but a decision in a case. */
 public sealed interface BusinessEvent extends JournalEvent {
@@ -19,6 +20,7 @@ public sealed interface BusinessEvent extends JournalEvent {
   String ASKER = "asker";
   String QUESTION = "question";
   String RESPONSE = "response";
+  String REASON = "reason";
 
   /** Returns the meeting that the event names. Only an item for the next meeting names none. */
   default Optional<String> namedMeeting() {
@@ -26,6 +28,8 @@ public sealed interface BusinessEvent extends JournalEvent {
       return Optional.of(event.meeting());
     } else if (this instanceof ItemRaised event) {
       return event.meeting();
+    } else if (this instanceof MeetingSubmitted event) {
+      return Optional.of(event.meeting());
     } else if (this instanceof StreamLinked event) {
       return Optional.of(event.meeting());
     } else if (this instanceof QuestionReceived event) {
@@ -232,4 +236,23 @@ public sealed interface BusinessEvent extends JournalEvent {
   /** A meeting's public part was published as it stood, or was taken off the public page. */
   @Stored("meeting-published")
   record MeetingPublished(String meeting, boolean published) implements BusinessEvent {}
+
+  /**
+   * A meeting's public part, as it stood, was sent to a second person to confirm and publish.
+   *
+   * @param matches how many details the search showed the sender, for which the answer gives a
+   *     reason
+   */
+  @Stored("meeting-submitted")
+  record MeetingSubmitted(String meeting, PersonId checker, int matches, Map<String, Value> answers)
+      implements BusinessEvent {
+    public MeetingSubmitted {
+      answers = Map.copyOf(answers);
+    }
+
+    @Override
+    public JournalEvent withAnswers(Map<String, Value> other) {
+      return new MeetingSubmitted(meeting, checker, matches, other);
+    }
+  }
 }

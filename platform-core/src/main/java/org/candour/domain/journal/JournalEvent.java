@@ -27,6 +27,7 @@ public sealed interface JournalEvent
         CommissionEvent,
         ContactEvent,
         CorrectionEvent,
+        DisclosureEvent,
         DutyEvent,
         ErasureEvent,
         FamilyEvent,
@@ -57,6 +58,19 @@ public sealed interface JournalEvent
 
   /** Returns a copy with these answers. Used to extract and restore personal values. */
   default JournalEvent withAnswers(Map<String, Value> answers) {
+    return this;
+  }
+
+  /**
+   * Returns the form to store, in which any typed text is among the answers, where it can be
+   * erased.
+   */
+  default JournalEvent asStored() {
+    return this;
+  }
+
+  /** Reverses {@link #asStored}, once the personal values have been filled in. */
+  default JournalEvent asRead() {
     return this;
   }
 

@@ -2,6 +2,7 @@ package org.candour.domain.pathway;
 
 import java.time.LocalDate;
 import java.time.Month;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,6 +49,15 @@ public record PeriodReportTemplate(
       counts = List.copyOf(counts);
       questions = List.copyOf(questions);
       registers = List.copyOf(registers);
+    }
+
+    /** Whether its author is a scrutineer's post, in which case nobody else may write it. */
+    public boolean isForScrutineer(Collection<String> scrutinyPosts) {
+      return author
+          .filter(
+              owner ->
+                  owner instanceof Owner.HolderOf holder && scrutinyPosts.contains(holder.post()))
+          .isPresent();
     }
   }
 

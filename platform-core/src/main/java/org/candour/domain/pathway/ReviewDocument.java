@@ -33,6 +33,37 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
         .toList();
   }
 
+  /**
+   * Returns the report that a body only receives at a step: one that is to be published, and has
+   * already been signed off by others.
+   */
+  public static Optional<ReviewDocument> receivedAt(ReviewType type, Step step) {
+    if (type.isMatter()
+        || step instanceof Step.Obligation
+        || !(step.owner() instanceof Owner.OfBody)
+        || step.asks().stream().anyMatch(PathwayQuestion::isDocument)) {
+      return Optional.empty();
+    }
+    return of(type).stream()
+        .filter(
+            document ->
+                document.signOffs().stream()
+                    .noneMatch(signOff -> signOff.owner().equals(step.owner())))
+        .filter(
+            document ->
+                document.signOffs().stream()
+                    .anyMatch(signOff -> type.precedes(signOff.id(), step.id())))
+        .filter(
+            document ->
+                type.steps().stream()
+                    .anyMatch(
+                        other ->
+                            PublicationRules.of(other)
+                                .flatMap(PublicationRules::document)
+                                .equals(Optional.of(document.id()))))
+        .findFirst();
+  }
+
   public static Optional<ReviewDocument> find(ReviewType type, String id) {
     return of(type).stream().filter(document -> document.id().equals(id)).findFirst();
   }

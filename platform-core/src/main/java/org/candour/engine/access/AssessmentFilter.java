@@ -102,6 +102,9 @@ record AssessmentFilter(
    * Who the case is about, what the reader's own tasks depend on, and what they can read anyway.
    */
   private Facts facts(Assessment assessment) {
+    if (reader.onlyReceivesReport()) {
+      return Facts.none();
+    }
     Set<String> needed = new HashSet<>();
     assessment.all().forEach(review -> needed.addAll(factsNeeded(review)));
     Map<String, Value> values = new HashMap<>(assessment.facts().values());
@@ -165,7 +168,8 @@ record AssessmentFilter(
         review.closed().filter(closed -> outcomes.contains(closed.by().id())),
         review.ended().filter(ended -> outcomes.contains(ended.by().id())),
         List.of(),
-        Map.of());
+        Map.of(),
+        Set.of());
   }
 
   private static StepStatus keepingOvertaken(StepStatus whole, StepStatus shown) {

@@ -1,7 +1,7 @@
 package org.candour.engine.access;
 
 /**
- * Who may read a kind of journal entry. {@link Audiences} assigns one to every kind.
+ * Who may read a kind of journal entry. {@link EventTraits} assigns one to every kind.
  *
  * <p>A <em>full reader</em> of a review is the business unit, the scrutineer, a person who decides,
  * endorses, hears an escalation of or writes the review once it has reached them, or a person who
@@ -32,7 +32,8 @@ public enum Audience {
   ACTION,
   /**
    * Full readers other than the reviewer, and the owner of the step that appoints the reviewer. The
-   * reviewer sees that an appointment was made or ended, without the reason.
+   * reviewer sees that an appointment was made or ended, without the reason. Why one was ended is
+   * only for those who appoint.
    */
   COMMISSIONERS,
 
@@ -56,6 +57,10 @@ public enum Audience {
   RETENTION_MANAGERS,
   /** The business unit and the scrutineer. Full readers see an erasure without its reason. */
   AUDITORS,
+  /**
+   * The business unit and the scrutineer, because its existence says that a text matched a case.
+   */
+  CONFIRMATION,
   /** Only its author: a scrutineer's drafts and diary. */
   AUTHOR,
   /** Everyone in the partnership. Any free text is for the body's members and the auditors. */

@@ -12,18 +12,11 @@ import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
 import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
-import org.candour.domain.journal.CommentEvent;
-import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.FileEvent.FileAttached;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
-import org.candour.domain.journal.LearningEvent;
-import org.candour.domain.journal.NoteEvent;
-import org.candour.domain.journal.PublicationEvent;
-import org.candour.domain.journal.ReportEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.journal.ScrutinyEvent.ChallengeAnswered;
-import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
@@ -170,19 +163,13 @@ record BlindSteps(CaseReader reader, Assessment whole) {
 
     /** Once the other side has acted, text that names no step of its own may repeat its view. */
     boolean mayBeQuotedBy(JournalEvent event) {
-      boolean unattributed =
-          event instanceof ScrutinyNoted
-              || event instanceof NoteEvent
-              || event instanceof CommissionEvent.ReviewerAsked
-              || event instanceof CommissionEvent.ReviewerReplied
-              || event instanceof ReportEvent
-              || event instanceof CommentEvent
-              || event instanceof PublicationEvent
-              || event instanceof LearningEvent
-              || (event instanceof Recommended recommended && recommended.step().isEmpty())
-              || (event instanceof ActionAgreed agreed && agreed.step().isEmpty())
-              || (event instanceof FileAttached file && file.of().isEmpty());
-      return unattributed && !places.isEmpty();
+      return !places.isEmpty() && EventTraits.of(event).mayQuote() && !namesItsStep(event);
+    }
+
+    private static boolean namesItsStep(JournalEvent event) {
+      return (event instanceof Recommended recommended && recommended.step().isPresent())
+          || (event instanceof ActionAgreed agreed && agreed.step().isPresent())
+          || (event instanceof FileAttached file && file.of().isPresent());
     }
 
     private boolean isHidden(String review, Optional<String> step) {

@@ -26,7 +26,7 @@ public record BodyVisibility(PersonId person, boolean member) {
     List<JournalEntry> visible = new ArrayList<>();
     Set<Long> places = new HashSet<>();
     for (JournalEntry entry : journal) {
-      Audience audience = Audiences.of(entry.what());
+      Audience audience = EventTraits.of(entry.what()).audience();
       boolean listed =
           audience == Audience.AMENDED_ENTRY
               ? ReviewJournalIndex.targetEntry(entry.what()).filter(places::contains).isPresent()

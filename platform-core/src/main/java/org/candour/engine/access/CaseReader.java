@@ -14,6 +14,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepItems;
@@ -197,6 +198,32 @@ final class CaseReader {
         .review(task.review())
         .flatMap(review -> review.step(task.step()).filter(step -> hasTask(review, step)))
         .isPresent();
+  }
+
+  /** Whether their body considers the signed-off report at this step. */
+  boolean receivesReport(ReviewStatus review, Step step) {
+    return ReviewDocument.receivedAt(review.type(), step).isPresent()
+        && holds(step.owner(), review);
+  }
+
+  /**
+   * Whether that is all that has come to them, so that they need not know who the case is about.
+   */
+  boolean onlyReceivesReport() {
+    boolean receives = false;
+    for (ReviewStatus review : assessment.reviews()) {
+      receives |= review.steps().stream().anyMatch(step -> receivesReport(review, step.step()));
+    }
+    return receives
+        && !handlesContacts()
+        && assessment.all().stream()
+            .noneMatch(
+                review ->
+                    referred(review.review())
+                        || review.steps().stream()
+                            .anyMatch(
+                                step ->
+                                    hasTask(review, step) && !receivesReport(review, step.step())));
   }
 
   boolean mayExtend(ReviewStatus review, StepStatus step) {

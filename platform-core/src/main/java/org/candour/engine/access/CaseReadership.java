@@ -21,4 +21,10 @@ public final class CaseReadership implements Readership {
       CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template) {
     return new ReportSigners(caseFile, assessment, review, template).all();
   }
+
+  @Override
+  public boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person) {
+    return !OutstandingDeclarations.by(person, caseFile, assessment).isEmpty()
+        && new AccessRules(caseFile, assessment).of(person).open();
+  }
 }

@@ -215,4 +215,16 @@ public record CaseVisibilityFilter(
   private static boolean has(Assessment assessment, ReviewStepKey step) {
     return assessment.review(step.review()).flatMap(review -> review.step(step.step())).isPresent();
   }
+
+  /**
+   * Whether the person takes part in an agenda item: as a full reader, or by receiving its report.
+   */
+  public boolean considers(String review, String step) {
+    CaseReader reader = reader();
+    return reader.reads(review)
+        || now.review(review)
+            .flatMap(
+                found -> found.type().step(step).filter(item -> reader.receivesReport(found, item)))
+            .isPresent();
+  }
 }

@@ -118,7 +118,7 @@ final class EntryFilter {
     if (reader.isReviewer(review) && isAboutCosts(event)) {
       return Disclosure.REDACTED;
     }
-    return switch (Audiences.of(event)) {
+    return switch (EventTraits.of(event).audience()) {
       case REVIEW -> Disclosure.wholeIf(reads);
       case REFERRAL ->
           Disclosure.wholeIf(
@@ -126,7 +126,9 @@ final class EntryFilter {
       case FAMILY -> Disclosure.wholeIf(reads || isInOwnReferral(journal, index));
       case AGENCY -> reads ? Disclosure.WHOLE : ownPart(agenciesIn(event), reader::represents);
       case TASK -> Disclosure.wholeIf(reads || isShared(event) || isOwnTask(event));
-      case DELIBERATION -> Disclosure.wholeIf(reads || isShared(event) || wasPresent(event));
+      case DELIBERATION ->
+          Disclosure.wholeIf(
+              reads || isShared(event) || wasPresent(event) || isOnReceivedReport(event));
       case ACTION -> action(event);
       case CONTACT -> reasonFor(reader.handlesContacts(), reads, event);
       case AUDIT -> audit(journal, journal.get(index));
@@ -138,6 +140,7 @@ final class EntryFilter {
       case ACCESS_MANAGERS -> reasonFor(reader.managesAccess(), reads, event);
       case CONFLICT_MANAGERS, RETENTION_MANAGERS ->
           reasonFor(reader.inBusinessUnit(), reads, event);
+      case CONFIRMATION -> Disclosure.wholeIf(reader.audits());
       case AUTHOR -> Disclosure.HIDDEN;
       case AUDITORS -> reasonFor(reader.audits(), reads, event);
       case MEETING, AGENDA_ITEM, MEETING_PAPERS -> Disclosure.HIDDEN; // not in a case's journal
@@ -156,7 +159,11 @@ final class EntryFilter {
 
   private Disclosure commission(CommissionEvent event, boolean reads) {
     if (!reader.isReviewer(event.review())) {
-      return Disclosure.wholeIf(reads || reader.appointsReviewer(event.review()));
+      boolean appoints = reader.audits() || reader.appointsReviewer(event.review());
+      if (reads && !appoints && event instanceof CommissionEvent.ReviewerRemoved) {
+        return Disclosure.REDACTED;
+      }
+      return Disclosure.wholeIf(reads || appoints);
     }
     return event instanceof CommissionEvent.ReviewerAppointed
             || event instanceof CommissionEvent.ReviewerRemoved
@@ -266,6 +273,21 @@ final class EntryFilter {
     return event.basedOnSitting().stream()
         .flatMap(sitting -> sitting.present().stream())
         .anyMatch(attendee -> attendee.person().equals(reader.person()));
+  }
+
+  private boolean isOnReceivedReport(JournalEvent event) {
+    return ReviewStepKey.from(event)
+        .flatMap(
+            key ->
+                assessment
+                    .review(key.review())
+                    .flatMap(
+                        review ->
+                            review
+                                .type()
+                                .step(key.step())
+                                .filter(step -> reader.receivesReport(review, step))))
+        .isPresent();
   }
 
   private boolean seesFile(FileAttached file) {

@@ -16,7 +16,7 @@ import org.candour.engine.documents.ReviewDocuments;
 /**
  * Finds the entries about documents that are shared with one person for a task, whatever else they
  * may read: a draft sent to them for comment, the answers to their comments, and the version that a
- * form of theirs links to. An author also reads the comments.
+ * form of theirs links to or that their body receives. An author also reads the comments.
  */
 record SharedDocuments(CaseFile caseFile, Assessment assessment, CaseReader reader) {
 
@@ -39,8 +39,19 @@ record SharedDocuments(CaseFile caseFile, Assessment assessment, CaseReader read
   }
 
   private void addLinked(ReviewDocuments documents, ReviewDocument document, Set<Long> places) {
-    if (document.rules().linkedFrom().stream()
-        .anyMatch(step -> reader.hasTask(new ReviewStepKey(documents.review().review(), step)))) {
+    ReviewStatus review = documents.review();
+    boolean received =
+        review.steps().stream()
+            .anyMatch(
+                step ->
+                    ReviewDocument.receivedAt(review.type(), step.step())
+                            .filter(report -> report.id().equals(document.id()))
+                            .isPresent()
+                        && reader.hasTask(review, step));
+    if (received
+        || document.rules().linkedFrom().stream()
+            .anyMatch(
+                step -> reader.hasTask(new ReviewStepKey(documents.review().review(), step)))) {
       documents.issued(document).ifPresent(version -> places.add(version.place()));
     }
   }

@@ -30,6 +30,8 @@ import org.candour.domain.time.EventTime;
  *     if another step opens
  * @param prohibited what may not be done in it, given the case's facts
  * @param namedOn the day on which each agency was named as involved
+ * @param withoutReport the steps that were recorded as signing off or publishing a report that is
+ *     missing
  */
 public record ReviewStatus(
     String review,
@@ -43,13 +45,32 @@ public record ReviewStatus(
     Optional<ReviewEnding> closed,
     Optional<ReviewEnding> ended,
     List<Reason> prohibited,
-    Map<String, LocalDate> namedOn) {
+    Map<String, LocalDate> namedOn,
+    Set<String> withoutReport) {
   public ReviewStatus {
     tests = LazyList.orCopy(tests);
     steps = List.copyOf(steps);
     offers = LazyList.orCopy(offers);
     prohibited = List.copyOf(prohibited);
     namedOn = Map.copyOf(namedOn);
+    withoutReport = Set.copyOf(withoutReport);
+  }
+
+  public ReviewStatus lackingReportAt(Set<String> recorded) {
+    return new ReviewStatus(
+        review,
+        type,
+        version,
+        opened,
+        agency,
+        tests,
+        steps,
+        offers,
+        closed,
+        ended,
+        prohibited,
+        namedOn,
+        recorded);
   }
 
   public ReviewStatus withOffers(List<Offer> offers) {
@@ -65,7 +86,8 @@ public record ReviewStatus(
         closed,
         ended,
         prohibited,
-        namedOn);
+        namedOn,
+        withoutReport);
   }
 
   /** Returns a copy that notes deadlines whose responsible role is vacant. */
@@ -123,7 +145,8 @@ public record ReviewStatus(
         closed,
         ended,
         prohibited,
-        namedOn);
+        namedOn,
+        withoutReport);
   }
 
   ReviewStatus withheld() {
@@ -139,7 +162,8 @@ public record ReviewStatus(
         Optional.empty(),
         Optional.empty(),
         List.of(),
-        Map.of());
+        Map.of(),
+        Set.of());
   }
 
   public ReviewStatus with(List<StepStatus> steps) {
@@ -155,7 +179,8 @@ public record ReviewStatus(
         closed,
         ended,
         prohibited,
-        namedOn);
+        namedOn,
+        withoutReport);
   }
 
   ReviewStatus testedOn(Facts facts) {
@@ -171,7 +196,8 @@ public record ReviewStatus(
         closed,
         ended,
         prohibited,
-        namedOn);
+        namedOn,
+        withoutReport);
   }
 
   public Optional<StepStatus> step(String id) {

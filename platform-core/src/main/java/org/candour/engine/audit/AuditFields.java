@@ -179,4 +179,9 @@ public final class AuditFields {
   public static Optional<LocalDate> day(Map<String, Value> answers, String key) {
     return Optional.ofNullable(answers.get(key)).flatMap(Value::moment).map(EventTime::day);
   }
+
+  /** Returns the id of the question that a row of an audit's answers is about. */
+  public static Optional<String> questionOf(Map<String, Value> row) {
+    return Optional.of(text(row, ID)).filter(id -> !id.isEmpty() && row.containsKey(QUESTION));
+  }
 }

@@ -28,6 +28,7 @@ import org.candour.engine.assessment.ReviewRoles;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepReader;
 import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.MissingReport;
 import org.candour.engine.retention.RetentionValidator;
 import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Prohibitions;
@@ -190,8 +191,11 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
             closed,
             type.isOfCase() ? closed : closed.or(() -> ReviewEnding.byLastStep(all)),
             new Prohibitions(type, index.facts()).all(),
-            review.namedOn());
-    return status.owedBy(responsible(framework, index, status));
+            review.namedOn(),
+            Set.of());
+    return status
+        .owedBy(responsible(framework, index, status))
+        .lackingReportAt(MissingReport.steps(status, index.all()));
   }
 
   private OwnerVacancyCheck responsible(

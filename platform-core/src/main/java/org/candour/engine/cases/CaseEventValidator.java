@@ -94,6 +94,7 @@ public final class CaseEventValidator {
     AuditValidator.validateProgress(event, context, caseFile, result);
     (event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event))
         .ifPresent(key -> CommissionValidator.checkOwnReview(key, context, caseFile, result));
+    ReviewEventValidator.requireReaderOfFacts(event, context, readership, result);
     AnsweredDeadlineValidator.validate(event, context, result);
     dispatch(event, context, caseFile, readership, result);
     new PublicationValidator(context, caseFile, readership, result).validateEffectOf(event);

@@ -54,12 +54,13 @@ public record CaseProposalValidator(
         refused.add(noFramework());
         break;
       }
-      ValidationResult result = new ValidationResult(proposal.allowsGaps());
+      ValidationResult result = new ValidationResult(proposal);
       Map<String, Value> answered = FactsAnswered.in(event, framework.get());
       Assessment withKnownFacts = assessment.withFacts(answered);
       CaseContext context =
           new CaseContext(then, withKnownFacts, framework.get(), authority, proposal);
       CaseEventValidator.validate(event, context, then, readership, result);
+      SittingValidator.validate(event, context, readership, result);
       new DocumentValidator(withKnownFacts, then.journal(), result).validate(event);
       CaseEventValidator.checkNotInFuture(answered, context, result);
       ReplacedFactValidator.validate(event, assessment.facts(), context, result);

@@ -63,6 +63,30 @@ final class CorrectionValidator {
               .withRemedy("Add a new entry for what happened."));
     }
     validateValue(corrected, known.get().what(), context, result);
+    requireEffect(corrected, known.get().what(), result);
+  }
+
+  private static void requireEffect(
+      Corrected corrected, JournalEvent event, ValidationResult result) {
+    boolean fixed =
+        event instanceof Corrected
+            || event instanceof ValuesErased
+            || event instanceof AttendanceCorrected
+            || event instanceof CaseOpened;
+    if (fixed && !corrected.field().equals(Corrected.WITHDRAWN)) {
+      result.addStrictRefusal(
+          Reason.integrity("place", "That entry cannot be corrected.")
+              .withRemedy("Correct the entry that it is about."),
+          "It corrects an entry that cannot be corrected.");
+    }
+    Value current = event.answers().get(corrected.field());
+    if (!fixed
+        && current != null
+        && current.open().equals(corrected.answers().get(corrected.field()))) {
+      result.addStrictRefusal(
+          Reason.input("value", "Enter an answer that is different from the current one."),
+          "It changes nothing.");
+    }
   }
 
   private static void mayCorrect(

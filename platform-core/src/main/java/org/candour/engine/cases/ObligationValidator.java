@@ -1,5 +1,6 @@
 package org.candour.engine.cases;
 
+import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,6 +10,7 @@ import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.MeetingTask;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
@@ -17,6 +19,9 @@ import org.candour.engine.assessment.CaseFile;
 import org.candour.engine.assessment.CaseJournalIndex;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.documents.Gaps;
+import org.candour.engine.documents.ReturnContent;
+import org.candour.engine.validation.KnownEntry;
 import org.candour.engine.validation.ValidationResult;
 
 /** Validates recording a duty as done. Lateness is flagged, never refused. */
@@ -60,6 +65,7 @@ final class ObligationValidator {
         context.assessment().facts(),
         result);
     if (step.owner() instanceof Owner.ByAgency each) {
+      requireContent(stepDone, step, context, result);
       validateAgency(
           stepDone,
           step,
@@ -86,6 +92,19 @@ final class ObligationValidator {
       if (!recordsMeeting && !confirmsMinutes) {
         result.addViolation(context.checkAuthority(step.owner(), step.rule(), step.name()));
       }
+    }
+  }
+
+  private static void requireContent(
+      StepDone sent, Step.Obligation step, CaseContext context, ValidationResult result) {
+    ReviewType type = context.assessment().review(sent.review()).orElseThrow().type();
+    if (ReturnContent.isExpected(sent, step, type)
+        && !ReturnContent.isPresent(
+            sent, KnownEntry.upTo(Instant.MAX, context.caseFile().journal()))) {
+      result.addStrictRequirement(
+          Reason.input("answers", "Enter what your agency knows or attach a file.")
+              .withRemedy("If you hold no information, send a nil return."),
+          Gaps.WITHOUT_CONTENT);
     }
   }
 

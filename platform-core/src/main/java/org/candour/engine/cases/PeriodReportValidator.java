@@ -16,7 +16,13 @@ record PeriodReportValidator(
           Reason.integrity("basis", "Work on a report cannot be recorded for an earlier date."));
     } else if (event instanceof ReportEvent.ReportSectionSaved saved) {
       requireDraft(saved.section());
-      if (!status.requests().asks(context.proposal().by().person(), saved.section())) {
+      if (isForScrutineer(saved.section())) {
+        if (!context.isScrutineer()) {
+          result.addViolation(
+              Reason.authority("Only the scrutineer can write this section.")
+                  .withRemedy("Request it from them."));
+        }
+      } else if (!status.requests().asks(context.proposal().by().person(), saved.section())) {
         requireEditor();
       }
       result.addViolation(
@@ -59,8 +65,20 @@ record PeriodReportValidator(
       result.addViolation(
           Reason.input("author", "Select a person with a role in the partnership."));
     }
+    if (isForScrutineer(request.section()) && !context.authority().isScrutineer(request.author())) {
+      result.addViolation(
+          Reason.input("author", "Select the scrutineer. Nobody else can write this section."));
+    }
     if (request.due().isBefore(today)) {
       result.addViolation(Reason.input("due", "The due date must be today or in the future."));
     }
+  }
+
+  private boolean isForScrutineer(String id) {
+    return status
+        .template()
+        .section(id)
+        .filter(section -> section.isForScrutineer(context.framework().scrutinyPosts()))
+        .isPresent();
   }
 }

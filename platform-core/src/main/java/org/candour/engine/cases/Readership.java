@@ -18,4 +18,7 @@ public interface Readership {
   /** Returns who may sign off a review's report. */
   List<PersonId> reportSigners(
       CaseFile caseFile, Assessment assessment, ReviewStatus review, ReportTemplate template);
+
+  /** Returns whether a person has access to the case and has yet to make its declarations. */
+  boolean mustDeclare(CaseFile caseFile, Assessment assessment, PersonId person);
 }

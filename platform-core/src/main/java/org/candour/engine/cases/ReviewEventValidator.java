@@ -3,6 +3,7 @@ package org.candour.engine.cases;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
+import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewEvent.CaseOpened;
 import org.candour.domain.journal.ReviewEvent.FactsRecorded;
@@ -50,7 +51,7 @@ final class ReviewEventValidator {
     }
   }
 
-  /** Any user with a role may record facts. Unknown facts are refused by name. */
+  /** Unknown facts are refused by name. */
   private static void validateFacts(
       Map<String, Value> answers, CaseContext context, ValidationResult result) {
     result.addViolation(context.outsiderRefusal());
@@ -65,5 +66,21 @@ final class ReviewEventValidator {
           }
         });
     CaseEventValidator.checkNotInFuture(answers, context, result);
+  }
+
+  /** Outside a referral, only those who read the case's details may change them. */
+  static void requireReaderOfFacts(
+      JournalEvent event, CaseContext context, Readership readership, ValidationResult result) {
+    if (event instanceof ReviewEvent.FactsRecorded
+        && context.proposal().what().size() == 1
+        && context.mayRecordContent()
+        && !context.isBusinessUnit()
+        && !readership.readsCase(
+            context.caseFile(), context.assessment(), context.proposal().by().person())) {
+      result.addStrictRefusal(
+          Reason.authority("Only those who read the whole case can change its details.")
+              .withRemedy("Tell the business unit what has changed."),
+          "Recorded by a person who does not read the whole case.");
+    }
   }
 }

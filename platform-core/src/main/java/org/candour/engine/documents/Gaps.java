@@ -6,20 +6,25 @@ import java.util.stream.Stream;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.PlanRequirements;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.commission.Commission;
+import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.validation.KnownEntry;
 
 /**
@@ -36,6 +41,11 @@ public final class Gaps {
 
   /** Ends the description of a sign-off that left comments unanswered. */
   public static final String UNANSWERED = " not been answered.";
+
+  public static final String WITHOUT_DECLARATIONS =
+      "Recorded before every voting member had made their declarations.";
+  public static final String WITHOUT_CHAIR = "Recorded without a chair.";
+  public static final String WITHOUT_CONTENT = "Recorded without any information or file.";
 
   private static final Field HOW =
       new Field(
@@ -132,6 +142,23 @@ public final class Gaps {
   /** Whether a correction, the contact log or the author's replies have filled the gap. */
   private static boolean isCompletedSince(
       Gap gap, KnownEntry known, Assessment assessment, List<KnownEntry> entries) {
+    if (gap.description().equals(WITHOUT_CONTENT)) {
+      return known.what() instanceof ProgressEvent.StepDone sent
+          && ReturnContent.isPresent(sent, entries);
+    }
+    if (gap.description().equals(WITHOUT_CHAIR)) {
+      return entries.stream()
+          .anyMatch(
+              other ->
+                  other.what() instanceof DecisionEvent.AttendanceCorrected corrected
+                      && ReviewStepKey.from(corrected).equals(gap.step())
+                      && corrected.sitting().chair().isPresent());
+    }
+    if (gap.description().equals(WITHOUT_DECLARATIONS)) {
+      return known.what().basedOnSitting().stream()
+          .flatMap(sitting -> new SittingReadiness(sitting).members().stream())
+          .allMatch(member -> hasDeclared(member.person(), entries));
+    }
     if (gap.answer().isPresent()) {
       return known.what().answers().containsKey(gap.answer().get().id());
     }
@@ -211,5 +238,13 @@ public final class Gaps {
         && ReviewStepKey.from(known.what())
             .filter(key -> !Commission.of(entries, key.review()).engagements().isEmpty())
             .isPresent();
+  }
+
+  private static boolean hasDeclared(PersonId person, List<KnownEntry> entries) {
+    return entries.stream()
+        .anyMatch(
+            entry ->
+                entry.what() instanceof AccessEvent.DeclarationsMade made
+                    && made.person().equals(person));
   }
 }

@@ -2,6 +2,7 @@ package org.candour.engine.meetings;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AgendaEvent.InterestDeclared;
 import org.candour.domain.journal.AgendaEvent.InvitationEnded;
@@ -108,7 +109,7 @@ record BodyEventValidator(
     } else if (event instanceof Departed departed) {
       meeting(departed.meeting()).ifPresent(m -> requirePresent(departed.person(), m));
     } else if (event instanceof ChairTaken taken) {
-      meeting(taken.meeting()).ifPresent(m -> requirePresent(taken.person(), m));
+      meeting(taken.meeting()).ifPresent(m -> validateChair(taken.person(), m));
     } else if (event instanceof InterestDeclared interest) {
       meeting(interest.meeting()).ifPresent(m -> requireItem(interest.item(), m));
     } else if (event instanceof Invited invited) {
@@ -235,6 +236,20 @@ record BodyEventValidator(
       result.addViolation(
           Reason.integrity("person", "That person is not recorded as present at that time.")
               .withRemedy("Record when they arrived, or check the time."));
+    }
+  }
+
+  private void validateChair(PersonId chair, MeetingStatus meeting) {
+    requirePresent(chair, meeting);
+    if (meeting.items().stream()
+        .flatMap(item -> Stream.ofNullable(bodyFile.cases().get(item.caseId())))
+        .anyMatch(summary -> summary.mustDeclare().test(chair))) {
+      result.addStrictRequirement(
+          Reason.integrity(
+                  "person",
+                  "This person must declare any interests in each case on the agenda before taking the chair.")
+              .withRemedy("The meeting page has a link to record each declaration."),
+          "Recorded before the chair had made their declarations.");
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.candour.domain.body.appointment.Appointments;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.framework.FrameworkHistory;
@@ -49,12 +50,14 @@ public record BodyFile(
    *
    * @param types the review types by review id; a missing review's type is unknown
    * @param excluded the people with a conflict of interest, who stand aside from the case's items
+   * @param mustDeclare whether a person has yet to make the case's declarations
    */
   public record CaseSummary(
       Facts facts,
       Map<String, Integer> versions,
       Map<String, String> types,
-      Set<PersonId> excluded) {
+      Set<PersonId> excluded,
+      Predicate<PersonId> mustDeclare) {
     public CaseSummary {
       versions = Map.copyOf(versions);
       types = Map.copyOf(types);
@@ -63,7 +66,7 @@ public record BodyFile(
 
     /** Creates a summary with no conflicts of interest. */
     public CaseSummary(Facts facts, Map<String, Integer> versions, Map<String, String> types) {
-      this(facts, versions, types, Set.of());
+      this(facts, versions, types, Set.of(), person -> false);
     }
 
     /** Creates a summary without review types. */

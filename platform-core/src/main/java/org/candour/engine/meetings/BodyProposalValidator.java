@@ -34,7 +34,7 @@ public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
         Authority.at(proposal.now(), bodyFile.frameworks(), bodyFile.appointments());
     OverrideContext override = OverrideContext.of(proposal, authority);
     for (JournalEvent event : proposal.what()) {
-      ValidationResult result = new ValidationResult(proposal.allowsGaps());
+      ValidationResult result = new ValidationResult(proposal);
       new BodyEventValidator(current, framework.get(), authority, proposal, result).validate(event);
       refused.addAll(result.refusals(override));
       JournalEntry entry =

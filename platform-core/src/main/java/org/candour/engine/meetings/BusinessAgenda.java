@@ -29,6 +29,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.MeetingEvent.MeetingCalled;
 import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.validation.KnownEntry;
 
@@ -152,6 +153,23 @@ public final class BusinessAgenda {
         .reduce((earlier, later) -> later)
         .map(entry -> BusinessEvent.text(entry.what(), BusinessEvent.RESPONSE))
         .orElse("");
+  }
+
+  /**
+   * Returns the entry that sent a meeting to a second person, unless it has been published or taken
+   * down since.
+   */
+  public Optional<JournalEntry> submission(String meeting) {
+    long published = latest(meeting, MeetingPublished.class).map(KnownEntry::place).orElse(0L);
+    return latest(meeting, BusinessEvent.MeetingSubmitted.class)
+        .filter(entry -> entry.place() > published && !cancelled.contains(meeting))
+        .map(KnownEntry::entry);
+  }
+
+  /** Returns who has been asked to confirm and publish a meeting. */
+  public Optional<PersonId> checker(String meeting) {
+    return submission(meeting)
+        .map(entry -> ((BusinessEvent.MeetingSubmitted) entry.what()).checker());
   }
 
   private Optional<KnownEntry> latest(String meeting, Class<? extends BusinessEvent> kind) {

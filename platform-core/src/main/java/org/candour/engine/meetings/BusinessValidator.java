@@ -81,8 +81,14 @@ record BusinessValidator(
                   result.addViolation(
                       Reason.integrity("item", "That item is not on this meeting’s agenda.")));
     } else {
-      requireBusinessUnit();
-      new PublicMeetingValidator(bodyFile, meeting, proposal, result).validate(event);
+      PublicMeetingValidator validator =
+          new PublicMeetingValidator(bodyFile, meeting, authority, proposal, result);
+      if (event instanceof MeetingPublished && validator.isChecker()) {
+        requireMember();
+      } else {
+        requireBusinessUnit();
+      }
+      validator.validate(event);
     }
   }
 

@@ -9,6 +9,7 @@ import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.ValidationResult;
 
@@ -16,7 +17,11 @@ import org.candour.engine.validation.ValidationResult;
  * Validates what only a public meeting has: its stream, questions from the public and publication.
  */
 record PublicMeetingValidator(
-    BodyFile bodyFile, MeetingStatus meeting, Proposal proposal, ValidationResult result) {
+    BodyFile bodyFile,
+    MeetingStatus meeting,
+    Authority authority,
+    Proposal proposal,
+    ValidationResult result) {
 
   void validate(JournalEvent event) {
 
@@ -30,6 +35,13 @@ record PublicMeetingValidator(
             Reason.input(
                 BusinessEvent.LINK, "Enter the full link to the stream, starting with https://"));
       }
+    } else if (event instanceof BusinessEvent.MeetingSubmitted submitted) {
+      validateSubmission(submitted);
+    } else if (event instanceof BusinessEvent.MeetingPublished && !isChecker()) {
+      result.addStrictRefusal(
+          Reason.integrity("checker", "A second person must confirm and publish this meeting.")
+              .withRemedy("Send it for confirmation."),
+          "Published without a second person’s confirmation.");
     } else if (event instanceof QuestionReceived) {
       validateQuestion(event, rule.get());
     } else if (event instanceof QuestionAnswered answered) {
@@ -53,6 +65,30 @@ record PublicMeetingValidator(
               .withRule(rule)
               .withRemedy(
                   "If it arrived in time, enter when it was received. Otherwise, add it to the next meeting."));
+    }
+  }
+
+  boolean isChecker() {
+    return BusinessAgenda.of(bodyFile)
+        .checker(meeting.meeting())
+        .equals(Optional.of(proposal.by().person()));
+  }
+
+  private void validateSubmission(BusinessEvent.MeetingSubmitted submitted) {
+    if (submitted.checker().equals(proposal.by().person())
+        || !MeetingRecorders.includes(submitted.checker(), bodyFile.body(), authority)) {
+      result.addViolation(
+          Reason.input("checker", "Select another member of this group or of the business unit."));
+    }
+    if (submitted.matches() > 0) {
+      TextAnswers.require(
+          result,
+          submitted,
+          BusinessEvent.REASON,
+          FieldKind.NARRATIVE,
+          "why the details that the search found can be published");
+    } else {
+      TextAnswers.check(result, submitted, BusinessEvent.REASON, FieldKind.NARRATIVE);
     }
   }
 }

@@ -17,6 +17,7 @@ import org.candour.domain.journal.ProgressEvent.SittingPlanned;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.EscalationPath;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.TimeLimit;
@@ -77,6 +78,8 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     /** Named as an involved agency. */
     NAME,
     AGENDA,
+    /** An agenda item that only considers the signed-off report. */
+    REPORT_ON_AGENDA,
     /** A task that needs only part of the review, or one that is not ready for its owner yet. */
     STEP,
     /** Deciding, endorsing, hearing an escalation of or writing the review. */
@@ -123,13 +126,18 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
                 a -> agency(a, "is involved in the case", InvolvementKind.NAME, review, framework));
     Stream<Involvement> sits =
         ofKind(events, SittingPlanned.class)
-            .map(sittingPlanned -> new Owner.OfBody(sittingPlanned.body(), sittingPlanned.body()))
             .map(
-                ofBody ->
+                planned ->
                     new Involvement(
-                        ofBody,
+                        new Owner.OfBody(planned.body(), planned.body()),
                         "has the case on an agenda",
-                        InvolvementKind.AGENDA,
+                        review
+                                .type()
+                                .step(planned.step())
+                                .filter(step -> onlyReceives(review, step))
+                                .isPresent()
+                            ? InvolvementKind.REPORT_ON_AGENDA
+                            : InvolvementKind.AGENDA,
                         review,
                         framework));
     ReviewRoles roles = new ReviewRoles(caseFile, review);
@@ -278,7 +286,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     String why = "“" + step.name() + "”";
     List<Involvement> all = new ArrayList<>();
     InvolvementKind role =
-        step.needsWholeReview() && hasReachedOwner(status, review)
+        step.needsWholeReview() && !onlyReceives(review, step) && hasReachedOwner(status, review)
             ? InvolvementKind.REVIEWING
             : InvolvementKind.STEP;
     responsibleParty(status, review, framework)
@@ -358,5 +366,9 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
         .flatMap(Optional::stream)
         .filter(reachedLevel -> reachedLevel.number() <= reached)
         .flatMap(reachedLevel -> reachedLevel.owner().stream());
+  }
+
+  private static boolean onlyReceives(ReviewStatus review, Step step) {
+    return ReviewDocument.receivedAt(review.type(), step).isPresent();
   }
 }

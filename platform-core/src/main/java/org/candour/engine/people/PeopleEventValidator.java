@@ -290,6 +290,11 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
       result.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
     } else if (known.get().what() instanceof Appointed made) {
       validateAppointmentWithdrawal(made);
+      if (corrected.answers().getOrDefault("reason", new Value.Text("")).words().isBlank()) {
+        result.addStrictRefusal(
+            Reason.input("reason", "Enter why the appointment is withdrawn."),
+            "Withdrawn without a reason.");
+      }
     } else {
       validateRestoration(corrected.place(), (AppointmentEnded) known.get().what());
     }

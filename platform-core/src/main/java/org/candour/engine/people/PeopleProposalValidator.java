@@ -36,7 +36,7 @@ public record PeopleProposalValidator(PeopleFile peopleFile, Proposal proposal) 
         refused.add(noFramework(event));
         break;
       }
-      ValidationResult result = new ValidationResult(proposal.allowsGaps());
+      ValidationResult result = new ValidationResult(proposal);
       PeopleContext context =
           new PeopleContext(peopleFile, current, framework.get(), today.get(), proposal);
       new PeopleEventValidator(context, result).validate(event);

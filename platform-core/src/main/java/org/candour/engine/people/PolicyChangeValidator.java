@@ -67,6 +67,12 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
     if (!startsAtOnce(policySent.from(), context.today())) {
       requireFutureDate(policySent.from());
     }
+    if (policySent.from().isAfter(context.today().plusYears(2))) {
+      result.addStrictRequirement(
+          Reason.input("from", "The date must be within the next 2 years.")
+              .withRemedy("Check the year."),
+          "It takes effect more than 2 years after it was sent.");
+    }
     checkNumberAndDateFree(policySent);
   }
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.pathway.DecisionOption;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.AtInstant;
@@ -29,7 +30,8 @@ public final class ProgressOptions {
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            Map.of());
+            Map.of(),
+            Set.of());
     return new StageCalculator(blank, Optional.empty())
         .stages().stream().skip(1).map(ReviewStage::name).toList(); // the referral is never current
   }

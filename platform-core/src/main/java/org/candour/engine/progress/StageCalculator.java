@@ -28,7 +28,8 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
   /**
    * A stage with the steps that the status includes.
    *
-   * @param partial whether any of its steps is hidden, so that it is not known to be finished
+   * @param partial whether any of its steps is hidden or lacks its report, so that it is not known
+   *     to be finished
    */
   private record Group(String name, List<StepStatus> steps, boolean partial) {
     boolean isFinished() {
@@ -116,7 +117,10 @@ record StageCalculator(ReviewStatus review, Optional<ReviewOutcome> outcome) {
             (stage, steps) -> {
               List<StepStatus> known =
                   steps.stream().flatMap(s -> review.step(s.id()).stream()).toList();
-              groups.add(new Group(stage.name(), known, known.size() < steps.size()));
+              boolean lacksReport =
+                  steps.stream().map(Step::id).anyMatch(review.withoutReport()::contains);
+              groups.add(
+                  new Group(stage.name(), known, lacksReport || known.size() < steps.size()));
             });
     return groups;
   }

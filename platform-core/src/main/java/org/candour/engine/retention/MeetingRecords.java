@@ -14,6 +14,8 @@ import org.candour.domain.journal.AgendaEvent.ItemListed;
 import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.CorrectionEvent;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent.Erasure;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
@@ -46,6 +48,11 @@ public final class MeetingRecords {
               () ->
                   entry.what() instanceof BusinessEvent.ItemRaised raised
                       ? Optional.ofNullable(firstMeetingOfItem.get(raised.item()))
+                      : Optional.empty())
+          .or(
+              () ->
+                  entry.what() instanceof DisclosureEvent.MatchesConfirmed confirmed
+                      ? confirmed.entries().stream().findFirst().map(byPlace::get)
                       : Optional.empty())
           .or(() -> RetentionStatus.targetEntry(entry.what()).map(byPlace::get))
           .ifPresent(
@@ -83,6 +90,9 @@ public final class MeetingRecords {
             .map(JournalEntry::what)
             .findFirst()
             .orElse(null);
+    if (event instanceof CorrectionEvent.Corrected redaction) {
+      return casesOf(new Erasure(redaction.place(), value.field(), value.value()), entries);
+    }
     Set<String> cases = new TreeSet<>();
     for (JournalEntry entry : entries) {
       if (entry.what() instanceof ItemListed item

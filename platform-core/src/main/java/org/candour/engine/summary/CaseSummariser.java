@@ -63,6 +63,8 @@ public final class CaseSummariser {
     if (ended.isEmpty() && review.steps().stream().allMatch(StepStatus::isDone)) {
       ended = Optional.of(lastChanged(review));
     }
+    boolean hasReport = review.withoutReport().isEmpty();
+    ended = ended.filter(day -> hasReport);
     return new ReviewSummary(
         caseId,
         assessment.reference().orElse(""),
@@ -74,7 +76,7 @@ public final class CaseSummariser {
         review.opened().day(),
         progress.outcome().map(CaseSummariser::decision),
         FirstLimit.of(review),
-        signedOff(review),
+        signedOff(review).filter(day -> hasReport),
         published(review),
         ended,
         ended.isPresent() ? Optional.empty() : Optional.of(position(review, progress)),

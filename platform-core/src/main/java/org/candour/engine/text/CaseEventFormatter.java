@@ -9,6 +9,7 @@ import org.candour.domain.journal.CommentEvent;
 import org.candour.domain.journal.CommissionEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.ErasureEvent;
 import org.candour.domain.journal.FileEvent;
 import org.candour.domain.journal.JournalEvent;
@@ -65,6 +66,9 @@ final class CaseEventFormatter {
     }
     if (event instanceof AuditEvent auditEvent) {
       return new AuditEntryFormatter(names).text(auditEvent);
+    }
+    if (event instanceof DisclosureEvent) {
+      return EntryText.of("Possible personal details confirmed for sharing");
     }
     if (event instanceof NoteEvent) {
       return EntryText.of("Case note added");

@@ -382,6 +382,12 @@ public record PartnershipEntryFormatter(
     if (field.equals(OrganisationEvent.OrganisationRecorded.MAILBOX)) {
       return "Team mailbox";
     }
+    if (field.equals(OrganisationEvent.OrganisationRecorded.NAME)) {
+      return "Name";
+    }
+    if (field.equals(OrganisationEvent.OrganisationRecorded.LOCATION)) {
+      return "Location";
+    }
     Field asked = framework.appointmentAsks().get(field);
     return asked == null ? LABELS.getOrDefault(field, field) : asked.label();
   }

@@ -17,7 +17,7 @@ import org.candour.domain.time.EventTime;
  * @param happened when they occurred; for an act it must be now
  * @param now the time of the request
  * @param why the reason given for overriding a rule that requires one
- * @param allowsGaps whether a newer requirement that is not met is flagged instead of refused
+ * @param strictness which requirements refuse it
  */
 public record Proposal(
     List<JournalEvent> what,
@@ -26,7 +26,7 @@ public record Proposal(
     Actor by,
     EntryBasis basis,
     Optional<String> why,
-    boolean allowsGaps) {
+    Strictness strictness) {
   public Proposal {
     what = List.copyOf(what);
   }
@@ -39,7 +39,7 @@ public record Proposal(
       Actor by,
       EntryBasis basis,
       Optional<String> why) {
-    this(what, happened, now, by, basis, why, false);
+    this(what, happened, now, by, basis, why, Strictness.FULL);
   }
 
   /**
@@ -52,6 +52,11 @@ public record Proposal(
     }
     Instant recorded = journal.get(journal.size() - 1).metadata().recorded();
     EventTime then = happened.equals(new AtInstant(now)) ? new AtInstant(recorded) : happened;
-    return new Proposal(what, then, recorded, by, basis, why, allowsGaps);
+    return new Proposal(what, then, recorded, by, basis, why, strictness);
+  }
+
+  /** Whether a missing document or newly required answer is flagged instead of refused. */
+  public boolean allowsGaps() {
+    return strictness == Strictness.LENIENT;
   }
 }

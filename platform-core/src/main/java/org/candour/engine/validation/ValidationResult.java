@@ -22,17 +22,19 @@ public final class ValidationResult {
   private final List<Violation> against = new ArrayList<>();
   private final List<EntryFlag> marks = new ArrayList<>();
   private final Map<String, Finding> criteria = new HashMap<>();
-  private final boolean allowsGaps;
+  private final Strictness strictness;
+  private final EntryBasis basis;
   private boolean waits;
 
   /** Creates a result to which every requirement applies. */
   public ValidationResult() {
-    this(false);
+    this.strictness = Strictness.FULL;
+    this.basis = EntryBasis.ACT;
   }
 
-  /** Creates a result for a proposal that may {@linkplain Proposal#allowsGaps allow gaps}. */
-  public ValidationResult(boolean allowsGaps) {
-    this.allowsGaps = allowsGaps;
+  public ValidationResult(Proposal proposal) {
+    this.strictness = proposal.strictness();
+    this.basis = proposal.basis();
   }
 
   /** A violation, with the text of its flag. Flags stay in the journal permanently. */
@@ -62,18 +64,59 @@ public final class ValidationResult {
   }
 
   /**
-   * Adds the violation of a requirement that clients of older API versions do not know. For them
-   * the event is accepted, and flagged as incomplete.
+   * Adds the violation of a requirement that {@linkplain Strictness#LENIENT lenient} clients do not
+   * know. For them the event is accepted, and flagged as incomplete.
    *
    * @param gap what is missing, as a sentence without personal data
    */
   public void addNewRequirement(Reason reason, String gap) {
-    EntryFlag flag = new EntryFlag(EntryFlag.Kind.GAP, reason.rule().map(r -> r.id().value()), gap);
-    if (!allowsGaps) {
+    if (strictness == Strictness.LENIENT) {
+      flag(EntryFlag.Kind.GAP, reason, gap);
+    } else {
       addViolation(reason);
-    } else if (!marks.contains(flag)) {
+    }
+  }
+
+  /**
+   * Adds the violation of a requirement that refuses only an act under {@linkplain Strictness#FULL
+   * full} strictness. A report of the past, or a released client's act, takes effect with a flag.
+   *
+   * @param gap what is missing, as a sentence without personal data
+   */
+  public void addStrictRequirement(Reason reason, String gap) {
+    if (basis == EntryBasis.REPORT) {
+      flag(EntryFlag.Kind.NOTE, reason, gap);
+    } else {
+      addStrictRefusal(reason, gap);
+    }
+  }
+
+  /**
+   * The same for something that takes effect now, so that calling it a past event does not excuse
+   * it.
+   */
+  public void addStrictRefusal(Reason reason, String gap) {
+    if (strictness == Strictness.FULL) {
+      addViolation(reason);
+    } else {
+      flag(EntryFlag.Kind.GAP, reason, gap);
+    }
+  }
+
+  private void flag(EntryFlag.Kind kind, Reason reason, String text) {
+    EntryFlag flag = new EntryFlag(kind, reason.rule().map(rule -> rule.id().value()), text);
+    if (!marks.contains(flag)) {
       marks.add(flag);
     }
+  }
+
+  /** Whether a violation that nobody can override already concerns this field. */
+  public boolean forbids(String field) {
+    return against.stream()
+        .map(Violation::reason)
+        .anyMatch(
+            reason ->
+                reason.field().equals(Optional.of(field)) && level(reason) == Enforcement.REFUSE);
   }
 
   public void flagLate(Rule rule, String says) {

@@ -44,6 +44,7 @@ final class PartnershipArchiveFormat {
                            finding, learning_request: themes of findings; who was sent bulletins and invitations
                            survey_link, survey_reply, survey_answer: surveys of courses
                            comment_task: who has a draft to comment on, or comments to answer
+                           disclosure_task: shared text and public meetings that someone has to check
                            report_task, letterhead: who has to act on a report; the letterhead
                            public_release, release_file, public_page: what is published, and whether the page is on
       manifest.txt       every other file with its hash, as sha256sum writes it

@@ -92,7 +92,11 @@ class HomeServiceTest {
         "officer",
         reference,
         new ProgressCommand.DoStep(
-            "review-1", "returns", Optional.of("police"), Optional.of("return"), Map.of()));
+            "review-1",
+            "returns",
+            Optional.of("police"),
+            Optional.of("return"),
+            Map.of("note", new Value.Text("Seen twice."))));
 
     LiveReviews reviews = home(at, "manager").reviews();
 

@@ -60,6 +60,7 @@ import org.candour.domain.journal.AttendanceEvent.Arrived;
 import org.candour.domain.journal.AttendanceEvent.ChairTaken;
 import org.candour.domain.journal.AttendanceEvent.Departed;
 import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
 import org.candour.domain.journal.BusinessEvent.ItemChanged;
 import org.candour.domain.journal.BusinessEvent.ItemClosed;
@@ -87,6 +88,7 @@ import org.candour.domain.journal.DecisionEvent.DisagreementEscalated;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.DecisionEvent.EndorsementGiven;
+import org.candour.domain.journal.DisclosureEvent;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.EntryContent;
@@ -410,6 +412,8 @@ class JournalFormatTest {
         new QuestionReceived("m1", ANSWERS),
         new QuestionAnswered("m1", 4, ANSWERS),
         new MeetingPublished("m1", true),
+        new BusinessEvent.MeetingSubmitted("m1", new PersonId("sam"), 1, ANSWERS),
+        new DisclosureEvent.MatchesConfirmed(List.of(3L), List.of(7), ANSWERS),
         new DutyDone("audit", ANSWERS),
         new PersonNamed(MO, ANSWERS),
         new InvitationEvent.PersonInvited(new PersonId("invited 1")),

@@ -263,7 +263,11 @@ class MeetingPreparationTest {
                 at.panel.who("officer"),
                 at.reference,
                 new ProgressCommand.DoStep(
-                    "review-1", "returns", Optional.of("police"), Optional.of("return"), Map.of()),
+                    "review-1",
+                    "returns",
+                    Optional.of("police"),
+                    Optional.of("return"),
+                    Map.of("note", new Value.Text("Seen twice."))),
                 CommandOptions.now()));
     at.createPack();
     done(at.send(at.manager));

@@ -15,6 +15,12 @@ import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.graphics.image.LosslessFactory;
 import org.apache.poi.ss.usermodel.Cell;
 import org.apache.poi.ss.usermodel.CellStyle;
+import org.candour.application.identifiers.CaseIdentifiers;
+import org.candour.application.identifiers.Hit;
+import org.candour.application.identifiers.IdentifierKind;
+import org.candour.application.identifiers.IdentifierMatch;
+import org.candour.application.identifiers.IdentifierSearch;
+import org.candour.application.identifiers.IndexedText;
 import org.candour.document.inspect.TextBlock;
 import org.candour.document.inspect.TextInspector;
 import org.candour.document.inspect.TextLocation;
@@ -58,12 +64,12 @@ class IdentifierSearchTest {
 
   private static List<IdentifierMatch> search(String type, byte[] file) {
     return TextInspector.inspect(type, file).blocks().stream()
-        .flatMap(block -> SEARCH.in(block).stream())
+        .flatMap(block -> matches(SEARCH, block).stream())
         .toList();
   }
 
   private static List<IdentifierKind> kinds(String text) {
-    return SEARCH.in(TextBlock.of(TextLocation.BODY, text)).stream()
+    return matches(SEARCH, TextBlock.of(TextLocation.BODY, text)).stream()
         .map(IdentifierMatch::kind)
         .toList();
   }
@@ -191,8 +197,9 @@ class IdentifierSearchTest {
   })
   void tells_a_name_from_other_words(String names, String text, int matches) {
     assertThat(
-            new IdentifierSearch(CaseIdentifiers.none().withNames(names))
-                .in(TextBlock.of(TextLocation.BODY, text)))
+            matches(
+                new IdentifierSearch(CaseIdentifiers.none().withNames(names)),
+                TextBlock.of(TextLocation.BODY, text)))
         .hasSize(matches);
   }
 
@@ -284,5 +291,11 @@ class IdentifierSearchTest {
 
   private static Set<UncheckedKind> unchecked(String type, byte[] file) {
     return TextInspector.inspect(type, file).unchecked().keySet();
+  }
+
+  private static List<IdentifierMatch> matches(IdentifierSearch search, TextBlock block) {
+    return Hit.withoutOverlaps(search.in(new IndexedText(block.text()))).stream()
+        .flatMap(hit -> hit.describe(block).stream())
+        .toList();
   }
 }

@@ -173,8 +173,7 @@ class CachedAnswersTest {
         new CaseService(
             node.cases().runner(),
             node.cases().queries(),
-            node.cases().followUp(),
-            (request, before, added) -> {
+            (context, row, assessment) -> {
               throw new IllegalStateException("rolled back");
             });
     assertThatThrownBy(

@@ -217,7 +217,8 @@ class ReturnsTest {
   @Test
   void cannot_be_withdrawn_once_the_decision_makers_have_read_it(TestStore db) {
     Fixture asked = Fixture.on(db);
-    done(asked.sends("officer", "return", Map.of()));
+    done(asked.writes("officer", "Seen twice.", 0));
+    done(asked.sends("officer", "return", Map.of("note", 1)));
     assertTrue(
         asked
             .panel()

@@ -47,6 +47,7 @@ import org.candour.engine.people.Nomination;
 import org.candour.engine.people.VacantAgencyPost;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.Strictness;
 
 /**
  * The in-memory state of a running example: one case, its bodies' meetings and the current time.
@@ -320,7 +321,13 @@ final class ExampleRun {
     EntryBasis basis = action.happened().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT;
     Actor actor = new Actor(ExamplePeople.person(by), "somebody");
     return new Proposal(
-        events, happened, now, actor, basis, action.why(), appointsByDefault(events));
+        events,
+        happened,
+        now,
+        actor,
+        basis,
+        action.why(),
+        appointsByDefault(events) ? Strictness.LENIENT : Strictness.PARTIAL);
   }
 
   /** An example need not appoint a reviewer: the post's default holder then acts. */

@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
 import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
 import org.candour.domain.journal.DecisionEvent.DisagreementSettled;
 import org.candour.domain.journal.ProgressEvent.Extended;
@@ -216,6 +218,13 @@ class KentTest {
   }
 
   private String meets() {
+    for (String member :
+        List.of("director-integrated", "detective-superintendent", "designated-nurse")) {
+      path.by(member)
+          .does(
+              new AccessEvent.DeclarationsMade(
+                  new PersonId(member), Set.of("no-conflict", "confidentiality")));
+    }
     return path.on("2026-04-15")
         .by("partnership-manager")
         .does(

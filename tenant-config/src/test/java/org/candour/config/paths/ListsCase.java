@@ -18,6 +18,7 @@ import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.Strictness;
 
 /** A small framework with every list key, and a case under it that has been decided. */
 final class ListsCase {
@@ -114,7 +115,7 @@ final class ListsCase {
             new Actor(new PersonId(by), by),
             EntryBasis.ACT,
             Optional.empty(),
-            true);
+            Strictness.LENIENT);
     JournalEntry entry =
         ((Ruling.Admitted) Engine.validate(c.caseFile(), proposal)).entries().get(0);
     c.journal().add(entry);

@@ -11,6 +11,7 @@ import org.candour.application.store.progress.ReviewProgressRow;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.error.FrameworkError;
+import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryFlag;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.StepDeadline;
@@ -104,7 +105,10 @@ class ReviewProgressTest {
     assertThat(result.frameworkErrors()).extracting(FrameworkError::describe).isEmpty();
     CaseDriver c = CaseDriver.of(result.framework().orElseThrow()).post("manager", "director");
     c.worksFor("officer", "force").by("manager").refers("appraisal", "council", Map.of(), Map.of());
-    return c.does(c.agencies("council", "force")).does(c.returned("returns", "council", "return"));
+    return c.does(c.agencies("council", "force"))
+        .does(
+            c.returns(
+                "returns", "council", Map.of("what-is-known", new Value.Text("Seen twice."))));
   }
 
   private static CaseDriver decided(String yaml, String day, String option) {

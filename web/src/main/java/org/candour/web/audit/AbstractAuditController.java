@@ -71,7 +71,8 @@ public abstract class AbstractAuditController {
       BiFunction<Integer, List<Reason>, Response> onFailure) {
     CommandOptions options =
         new CommandOptions(
-            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
+                EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key())
+            .confirmingMatches(form.matchReason());
     return OutcomePage.of(
         casework.audits().execute(view.caseView().caller().who(), reference, command, options),
         done -> PageResponses.redirectTo(next, message),

@@ -73,7 +73,7 @@ public class AuditFormController extends AbstractAuditController {
             AuditFormPage.given(audit, form),
             form.is("do", "nothing"),
             sends,
-            form.is(AuditFormPage.NAMES_CHECKED, "yes")),
+            false),
         form,
         next,
         sends ? FlashMessage.AUDIT_FORM_SENT : FlashMessage.AUDIT_FORM_SAVED,

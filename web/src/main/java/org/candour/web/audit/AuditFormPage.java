@@ -11,7 +11,6 @@ import org.candour.application.audit.AuditFormView;
 import org.candour.application.audit.AuditView;
 import org.candour.application.cases.CaseView;
 import org.candour.application.command.AuditCommand;
-import org.candour.application.publication.NameCheck;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -31,7 +30,6 @@ import org.candour.web.form.FormData;
  * @param drafts whether the reader's answers can be saved without being sent
  * @param carried whether the answers start from the organisation's last self-assessment
  * @param moderateUrl empty unless the reader can moderate it
- * @param queriesNames whether an answer was refused because it seems to identify a subject
  */
 public record AuditFormPage(
     AuditUrls urls,
@@ -51,10 +49,8 @@ public record AuditFormPage(
     List<String> grades,
     List<Line> lines,
     String subjectLabel,
-    boolean queriesNames,
     String key,
     ErrorSummary errors) {
-  static final String NAMES_CHECKED = "names-checked";
   private static final String ANSWER = "answer-";
   private static final String NONE = "none-";
   private static final String EVIDENCE = "evidence-";
@@ -150,14 +146,6 @@ public record AuditFormPage(
                 .toList(),
         lines,
         view.subject().label(),
-        lines.stream()
-            .anyMatch(
-                line ->
-                    !line.error().isEmpty()
-                        && !NameCheck.subjectMatches(
-                                caseView,
-                                line.entered().answer() + "\n" + line.entered().evidence())
-                            .isEmpty()),
         UUID.randomUUID().toString(),
         ErrorSummary.of(errors));
   }

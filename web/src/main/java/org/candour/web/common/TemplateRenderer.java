@@ -42,6 +42,8 @@ public class TemplateRenderer {
     Map<String, Object> all = new HashMap<>(model);
     all.putIfAbsent("session", SessionExpiryView.NONE);
     all.putIfAbsent("sandbox", SandboxBanner.NONE);
+    all.putIfAbsent("posted", Map.of());
+    all.put("confirmsMatches", false);
     all.putIfAbsent("demo", demo);
     engine.getTemplate(ROOT + template).merge(new Variables(all), out);
     return out.toString();

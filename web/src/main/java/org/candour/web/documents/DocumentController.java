@@ -72,7 +72,8 @@ public class DocumentController {
     Caller caller = all.caseView().caller();
     CommandOptions options =
         new CommandOptions(
-            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), data.key());
+                EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), data.key())
+            .confirmingMatches(data.matchReason());
     return OutcomePage.of(
         casework.documents().execute(caller.who(), reference, form.command(), options),
         done ->

@@ -2,6 +2,7 @@ package org.candour.web.erasure;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.application.copies.Copy;
 import org.candour.application.erasure.ErasureImpact;
 import org.candour.application.journal.Redactor;
 
@@ -13,6 +14,7 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
   /** Leaves out whatever has a count of zero. */
   public static ImpactSummary of(ErasureImpact impact) {
     ImpactSummary summary = new ImpactSummary(new ArrayList<>(), new ArrayList<>());
+    impact.copies().forEach(summary::describe);
     summary.describe(
         impact.draftReturns(),
         "draft return that has not been sent",
@@ -33,6 +35,24 @@ public record ImpactSummary(List<String> lost, List<String> kept) {
         "forms",
         "%s saved after a session timed out will be deleted. Saved forms are encrypted, so we cannot check what they contain.");
     return new ImpactSummary(List.copyOf(summary.lost), List.copyOf(summary.kept));
+  }
+
+  private void describe(Copy copy) {
+    switch (copy.fate()) {
+      case REDACTED ->
+          lost.add(copy.label() + ". The erased words will be removed, and the rest kept.");
+      case ERASED -> lost.add(copy.label() + ". It will be erased.");
+      case ON_HOLD ->
+          kept.add(
+              copy.label() + ". It is under a legal hold. To erase it too, lift the hold first.");
+      case PUBLISHED ->
+          kept.add(
+              copy.label() + ". It is published. To erase it too, withdraw the publication first.");
+      case UPLOADED ->
+          kept.add(
+              copy.label()
+                  + ". It may contain the name. To erase it too, select it under “Erase stored data”.");
+    }
   }
 
   private void describe(ErasureImpact.Drafts drafts, String singular, String plural) {

@@ -36,6 +36,7 @@ import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.TemplateRenderer;
 import org.candour.web.common.Urls;
 import org.candour.web.form.FieldError;
+import org.candour.web.form.FormData;
 import org.candour.web.form.OutcomePage;
 import org.candour.web.sandbox.note.SandboxBanner;
 import org.jspecify.annotations.Nullable;
@@ -175,7 +176,8 @@ public class FileUploadHandler {
             .map(formKey -> formKey + "-" + number);
     CommandOptions options =
         new CommandOptions(
-            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), key);
+                EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), key)
+            .confirmingMatches(result.field(FormData.MATCH_REASON));
     Outcome<FileView> outcome =
         attachments.attach(user, target, new IncomingFile(name, part.content(), replaces), options);
     if (outcome instanceof Outcome.Done<FileView> done) {

@@ -63,11 +63,12 @@ public record CommandOptionFields(
   public static CommandOptions options(FormData formData) {
     boolean report = formData.is("basis", "report");
     return new CommandOptions(
-        report ? EntryBasis.REPORT : EntryBasis.ACT,
-        report ? DateInput.read(HAPPENED, formData).when() : Optional.empty(),
-        text(formData, WHY),
-        text(formData, SEEN),
-        formData.key());
+            report ? EntryBasis.REPORT : EntryBasis.ACT,
+            report ? DateInput.read(HAPPENED, formData).when() : Optional.empty(),
+            text(formData, WHY),
+            text(formData, SEEN),
+            formData.key())
+        .confirmingMatches(formData.matchReason());
   }
 
   /** Whether the user has given a reason for not following the procedure. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.candour.application.disclosure.DisclosureGate;
 import org.candour.web.common.ReasonView;
 
 /**
@@ -79,5 +80,12 @@ public record ErrorSummary(List<Group> groups) {
 
   public boolean isEmpty() {
     return groups.isEmpty();
+  }
+
+  /** Whether the disclosure check refused the form, which a reason overrides. */
+  public boolean hasMatches() {
+    return groups.stream()
+        .flatMap(group -> group.lines().stream())
+        .anyMatch(line -> line.remedy().equals(DisclosureGate.REMEDY));
   }
 }

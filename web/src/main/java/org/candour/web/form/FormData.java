@@ -14,8 +14,10 @@ import org.candour.http.IdempotencyKey;
 
 /** The submitted fields of a form, as text. Absent and blank fields are treated alike. */
 public record FormData(MultivaluedMap<String, String> fields) {
+  public static final String MATCH_REASON = "match-reason";
+
   private static final Set<String> CONTROL_FIELDS =
-      Set.of("csrf", "stage", "key", "page-title", "as-shown");
+      Set.of("csrf", "stage", "key", "page-title", "as-shown", MATCH_REASON);
 
   /** A value passed on to the next page in a hidden field. */
   public record HiddenField(String name, String value) {}
@@ -53,6 +55,11 @@ public record FormData(MultivaluedMap<String, String> fields) {
       throw new BadRequestException();
     }
     return key;
+  }
+
+  /** Returns why the words that the disclosure check matched can be shared, or an empty string. */
+  public String matchReason() {
+    return text(MATCH_REASON);
   }
 
   /** Returns all values submitted under one name. */

@@ -98,7 +98,6 @@ final class EventForms {
               Stream.of(TITLE, WHEN, VENUE)
                   .map(field -> LearningFormPage.Control.of(field, form, errors))
                   .toList());
-      controls.addAll(LearningForm.nameOverride(form, errors, TITLE.id(), VENUE.id()));
       controls.add(
           LearningFormPage.Control.of(
               CheckboxGroup.of(
@@ -133,7 +132,7 @@ final class EventForms {
           form.text(VENUE.id()),
           DateInput.read(WHEN.id(), form).when().orElseThrow(),
           form.all("agencies"),
-          form.is(NAMES_CHECKED, "yes"));
+          false);
     }
   }
 

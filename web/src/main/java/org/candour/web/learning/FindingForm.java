@@ -95,7 +95,6 @@ record FindingForm(
     List<LearningFormPage.Control> controls = new ArrayList<>();
     if (existing.isEmpty()) {
       controls.add(LearningFormPage.Control.of(TEXT, form, errors));
-      controls.addAll(LearningForm.nameOverride(form, errors, TEXT.id()));
     }
     controls.add(LearningFormPage.Control.of(KIND, form, errors));
     controls.add(
@@ -238,7 +237,7 @@ record FindingForm(
             repeated,
             shared,
             form.all(ADDRESSED_BY),
-            form.is(NAMES_CHECKED, "yes"));
+            false);
   }
 
   @Override

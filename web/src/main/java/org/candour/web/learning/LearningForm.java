@@ -4,13 +4,10 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.candour.application.command.LearningCommand;
 import org.candour.application.learning.EarlierLearning;
 import org.candour.domain.form.Field;
-import org.candour.domain.form.Option;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.form.CheckboxGroup;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
@@ -18,7 +15,6 @@ import org.candour.web.form.Question;
 
 /** A form of a case's Learning tab. Each field is named as the engine names it in a refusal. */
 interface LearningForm {
-  String NAMES_CHECKED = "names-checked";
 
   String heading();
 
@@ -79,28 +75,5 @@ interface LearningForm {
                 date.errors()
                     .map(error -> "The " + label + " " + error)
                     .orElse("Enter the " + label)));
-  }
-
-  /**
-   * Returns the box that overrides the search for names, once one of these texts has been refused.
-   */
-  static List<LearningFormPage.Control> nameOverride(
-      FormData form, List<FieldError> errors, String... texts) {
-    boolean refused =
-        Stream.of(texts)
-            .anyMatch(
-                name ->
-                    !form.text(name).isEmpty() && !FieldError.messageFor(name, errors).isEmpty());
-    return refused || form.is(NAMES_CHECKED, "yes")
-        ? List.of(
-            LearningFormPage.Control.of(
-                CheckboxGroup.of(
-                    NAMES_CHECKED,
-                    "Words that match the case",
-                    "",
-                    List.of(new Option("yes", "I have checked, and they identify no one")),
-                    form,
-                    errors)))
-        : List.of();
   }
 }

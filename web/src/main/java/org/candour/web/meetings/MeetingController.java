@@ -129,21 +129,6 @@ public class MeetingController {
           422, security, formData, List.of(FieldError.input(ChairPanel.FIELD, "Select the chair")));
     }
     MeetingView view = open(security);
-    List<String> undeclared = view.undeclaredCases(person.get());
-    if (!undeclared.isEmpty()) {
-      String name = view.names().getOrDefault(person.get().value(), "The chair");
-      return showErrors(
-          422,
-          security,
-          formData,
-          List.of(
-              FieldError.input(
-                  ChairPanel.FIELD,
-                  name
-                      + " must declare any interests in "
-                      + Sentence.and(undeclared)
-                      + " before taking the chair")));
-    }
     MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
     CommandOptions options = new AttendanceForm(view, formData).terms();
     return record(security, formData, command, options, FlashMessage.CHAIR, ChairPanel.FIELD);

@@ -96,7 +96,7 @@ public class MinutesController {
             : new MinutesCommand.AnswerMinutes(
                 place(formData), confirms, confirms ? "" : formData.text("reason"));
     return OutcomePage.of(
-        execute(security, command),
+        execute(security, formData, command),
         view ->
             PageResponses.redirectTo(
                 MinutesPage.address(view),
@@ -146,6 +146,7 @@ public class MinutesController {
     Outcome<MinutesView> outcome =
         execute(
             security,
+            formData,
             new MinutesCommand.WriteMinutes(part, formData.text(TEXT), formData.text("seen")));
     return OutcomePage.of(
         outcome,
@@ -209,7 +210,8 @@ public class MinutesController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private Outcome<MinutesView> execute(SecurityContext security, MinutesCommand command) {
+  private Outcome<MinutesView> execute(
+      SecurityContext security, FormData formData, MinutesCommand command) {
     return casework
         .minutes()
         .execute(
@@ -217,6 +219,6 @@ public class MinutesController {
             body,
             meeting,
             command,
-            CommandOptions.now());
+            CommandOptions.now().confirmingMatches(formData.matchReason()));
   }
 }

@@ -115,7 +115,8 @@ public class NotesController {
   private Response share(CaseView view, List<PrivateNote> notes, FormData form) {
     CommandOptions options =
         new CommandOptions(
-            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
+                EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key())
+            .confirmingMatches(form.matchReason());
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(form.text(SharedNotesPanel.TEXT));
     return OutcomePage.of(
         casework.sharedNotes().add(view.caller().who(), reference, command, options),

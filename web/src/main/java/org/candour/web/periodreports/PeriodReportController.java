@@ -96,7 +96,13 @@ public class PeriodReportController {
       @Context SecurityContext security) {
     ReportKey key = new ReportKey(type, period);
     return OutcomePage.of(
-        casework.periodReports().send(user(security), key, attachments),
+        casework
+            .periodReports()
+            .send(
+                user(security),
+                key,
+                attachments,
+                CommandOptions.now().confirmingMatches(new FormData(fields).matchReason())),
         report -> PageResponses.redirectTo(url(key), FlashMessage.PERIOD_REPORT_SENT),
         (status, reasons) -> {
           PeriodReportView report = require(key, security);
@@ -146,7 +152,7 @@ public class PeriodReportController {
       @Context SecurityContext security) {
     ReportKey key = new ReportKey(type, period);
     PeriodReportView report = require(key, security);
-    return report.section(id).orElseThrow(NotFoundException::new).canWrite()
+    return report.section(id).orElseThrow(NotFoundException::new).canWrite() || report.canRequest()
         ? showSection(200, report, id, FormData.empty(), false, List.of())
         : PageResponses.redirectTo(url(key));
   }
@@ -170,7 +176,11 @@ public class PeriodReportController {
     Outcome<PeriodReportView> outcome =
         casework
             .periodReports()
-            .execute(user(security), key, section.command(), CommandOptions.now());
+            .execute(
+                user(security),
+                key,
+                section.command(),
+                CommandOptions.now().confirmingMatches(form.matchReason()));
     if (outcome instanceof Outcome.Changed<PeriodReportView> changed) {
       return showSection(
           409,

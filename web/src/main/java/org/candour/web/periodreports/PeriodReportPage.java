@@ -48,6 +48,7 @@ public record PeriodReportPage(
       boolean missing,
       String request,
       String editHref,
+      boolean canWrite,
       List<Table> tables) {}
 
   /** One table, with its chart if it has one, and the page of the records behind it. */
@@ -103,7 +104,7 @@ public record PeriodReportPage(
         section.id(),
         section.heading(),
         section.template().hint().orElse(""),
-        ReportText.paragraphs(section.text()),
+        ReportText.paragraphs(section.text() + section.byline().map("\n\n"::concat).orElse("")),
         section.isMissing(),
         section
             .request()
@@ -115,7 +116,10 @@ public record PeriodReportPage(
                         + LondonTime.format(asked.due())
                         + ".")
             .orElse(""),
-        section.canWrite() ? url(report) + Urls.of("sections", section.id()) : "",
+        section.canWrite() || report.canRequest()
+            ? url(report) + Urls.of("sections", section.id())
+            : "",
+        section.canWrite(),
         section.tables().stream()
             .map(
                 table ->

@@ -157,7 +157,9 @@ public record ReleasePanel(
             : new Tag("Withdrawn", "red");
       }
       if (release.step().state() == StepStatus.State.MET) {
-        return new Tag("Recorded as published", "yellow");
+        return release.review().withoutReport().contains(status.key().step())
+            ? new Tag("Report missing", "red")
+            : new Tag("Recorded as published", "yellow");
       }
       return new Tag(release.isRuledOut() ? "Not to be published" : "Not started", "grey");
     }

@@ -223,13 +223,6 @@ public class ReturnController {
       FieldError choose = noOption(form);
       return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
     }
-    if (form.lacksContent() && files(user, form.view().at()).isEmpty()) {
-      FieldError empty =
-          FieldError.input(
-              "",
-              "Enter what your agency knows or attach a file. If you hold no information, send a nil return");
-      return show(REFUSED, user, form.view(), form.formData(), List.of(empty), null);
-    }
     if (form.formData().is("do", "send") && !form.blankExpectedQuestions().isEmpty()) {
       return show(200, user, form.view(), form.formData(), List.of(), null);
     }

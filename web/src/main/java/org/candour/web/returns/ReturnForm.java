@@ -15,6 +15,7 @@ import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
+import org.candour.engine.documents.ReturnContent;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FieldFingerprints;
 import org.candour.web.form.FormAnswers;
@@ -138,18 +139,6 @@ record ReturnForm(ReturnView view, FormData formData) {
   }
 
   /**
-   * Whether the return claims to have information but contains none. A compulsory question reports
-   * its own error instead.
-   */
-  boolean lacksContent() {
-    return options().size() == 1
-        && view.duty().answers().stream().anyMatch(this::isNilReturn)
-        && !view.asks().isEmpty()
-        && view.asks().stream().allMatch(question -> question.rule().isEmpty())
-        && answersToSend().values().stream().allMatch(ReturnForm::blank);
-  }
-
-  /**
    * Returns the labels of the blank questions that the policy expects an answer to. Empty while a
    * compulsory question is blank, because that is refused with its own error.
    */
@@ -160,7 +149,10 @@ record ReturnForm(ReturnView view, FormData formData) {
         view.questions().stream()
             .filter(ask -> ask.onlyFor().isEmpty() || ask.onlyFor().contains(chosen))
             .filter(ask -> ask.rule().isPresent() && !ask.isExcusedBy(answers) && !ask.isDocument())
-            .filter(ask -> blank(answers.getOrDefault(ask.field().id(), new Value.Text(""))))
+            .filter(
+                ask ->
+                    ReturnContent.isBlank(
+                        answers.getOrDefault(ask.field().id(), new Value.Text(""))))
             .toList();
     boolean refused =
         unanswered.stream()
@@ -168,13 +160,6 @@ record ReturnForm(ReturnView view, FormData formData) {
             .anyMatch(
                 level -> level == Enforcement.REFUSE || level == Enforcement.REFUSE_UNLESS_REASON);
     return refused ? List.of() : unanswered.stream().map(ask -> ask.field().label()).toList();
-  }
-
-  /** A stray character, such as a full stop typed to get past a question, is not an answer. */
-  private static boolean blank(Value value) {
-    return (value.open() instanceof Value.Text text
-            && text.text().codePoints().filter(Character::isLetterOrDigit).count() < 2)
-        || (value.open() instanceof Value.Rows rows && rows.rows().isEmpty());
   }
 
   /** Returns the answers that apply to the selected option. */

@@ -60,8 +60,6 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class ScrutinyAuditController {
 
-  private static final String NAMES_CHECKED = "names-checked";
-
   @Inject Casework casework;
   @Inject PageResponses pages;
   @Inject PageClock clock;
@@ -293,7 +291,7 @@ public class ScrutinyAuditController {
     boolean submit = form.is("do", "submit");
     ScrutinyAuditCommand command =
         submit
-            ? new ScrutinyAuditCommand.SubmitScrutinyReport(revision, form.is(NAMES_CHECKED, "yes"))
+            ? new ScrutinyAuditCommand.SubmitScrutinyReport(revision, false)
             : new ScrutinyAuditCommand.SaveScrutinyReport(
                 form.text(ScrutinyAuditEvent.FINDINGS),
                 form.text(ScrutinyAuditEvent.CONCLUSIONS),
@@ -319,9 +317,7 @@ public class ScrutinyAuditController {
                     errors(
                         reasons,
                         field ->
-                            field.equals(NAMES_CHECKED)
-                                    || (form.fields().containsKey(field)
-                                        && !field.equals("revision"))
+                            form.fields().containsKey(field) && !field.equals("revision")
                                 ? field
                                 : "")),
                 null));
@@ -357,7 +353,8 @@ public class ScrutinyAuditController {
 
   static CommandOptions options(FormData form) {
     return new CommandOptions(
-        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
+            EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key())
+        .confirmingMatches(form.matchReason());
   }
 
   private ScrutinyAuditService audits() {

@@ -14,6 +14,7 @@ import org.candour.application.home.HomeView;
 import org.candour.application.minutes.MinutesView;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskState;
+import org.candour.application.publication.MeetingPublisher;
 import org.candour.application.request.Caller;
 import org.candour.application.returns.PendingReturnApproval;
 import org.candour.config.prose.PlainPolicy;
@@ -44,6 +45,7 @@ public class AttentionLinks {
   /** Returns everything for the home page: approvals first, then administration. */
   List<Link> all(Caller caller, HomeView.Pending pending, Attention attention) {
     return Stream.of(
+            referredTexts(caller, attention.referredTexts()),
             approvals(caller, pending, attention.approvals()),
             accessRequests(caller, pending),
             accounts(caller, attention.accounts()),
@@ -67,6 +69,7 @@ public class AttentionLinks {
             drafts(caller, pending),
             policyVersion(caller, pending),
             minutes(caller, documents.minutes()),
+            publicMeetings(caller, documents.meetings()),
             meetingRecords(caller, pending),
             returnApprovals(caller, documents.returns()))
         .flatMap(List::stream)
@@ -219,6 +222,34 @@ public class AttentionLinks {
                     Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
                         + "/"
                         + inheritedChanges.version()))
+        .toList();
+  }
+
+  private static List<Link> referredTexts(Caller caller, int waiting) {
+    return waiting == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Check "
+                    + waiting
+                    + (waiting == 1 ? " shared text" : " shared texts")
+                    + " that may identify a person",
+                Urls.of("p", caller.who().partnership().value(), "text-to-check")));
+  }
+
+  private static List<Link> publicMeetings(Caller caller, List<MeetingPublisher.Waiting> meetings) {
+    return meetings.stream()
+        .map(
+            waiting ->
+                Link.to(
+                    "Confirm and publish: " + waiting.title(),
+                    Urls.of(
+                        "p",
+                        caller.who().partnership().value(),
+                        "meetings",
+                        waiting.body(),
+                        waiting.meeting(),
+                        "public")))
         .toList();
   }
 

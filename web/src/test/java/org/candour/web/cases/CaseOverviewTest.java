@@ -174,7 +174,8 @@ class CaseOverviewTest {
                         r.closed(),
                         r.ended(),
                         r.prohibited(),
-                        r.namedOn()))
+                        r.namedOn(),
+                        Set.of()))
             .toList();
     return new Assessment(
         assessment.knownAt(),

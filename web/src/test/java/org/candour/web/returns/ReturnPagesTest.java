@@ -322,20 +322,6 @@ class ReturnPagesTest {
   }
 
   @Test
-  void recognise_an_empty_answer() {
-    CaseView view =
-        asking()
-            .map(casePageFixture -> casePageFixture.advance().view())
-            .filter(caseView -> new ReturnForm(of(caseView), FormData.empty()).lacksContent())
-            .findFirst()
-            .orElseThrow();
-    String field = narrative(of(view)).field().id();
-    assertTrue(new ReturnForm(of(view), formData("answer-" + field, " ")).lacksContent());
-    assertTrue(new ReturnForm(of(view), formData("answer-" + field, "x.")).lacksContent());
-    assertFalse(new ReturnForm(of(view), formData("answer-" + field, "Seen.")).lacksContent());
-  }
-
-  @Test
   void let_the_user_who_attached_a_file_remove_it() {
     CaseView view = asking().findFirst().orElseThrow().advance().view();
     List<FileView> files = view.history().stream().map(entry -> file(entry.place())).toList();

@@ -17,6 +17,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
@@ -25,6 +26,7 @@ import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepDeadline;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.contacts.Contacts;
+import org.candour.engine.documents.ReviewDocuments;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyMember;
 import org.candour.engine.validation.KnownEntry;
@@ -36,6 +38,7 @@ import org.candour.web.common.Badge;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
+import org.candour.web.documents.DocumentUrls;
 import org.candour.web.form.AnswerLine;
 
 /**
@@ -48,6 +51,7 @@ import org.candour.web.form.AnswerLine;
  * @param adults the other relatives and the addresses, which are folded away
  * @param details the other case details that they may see
  * @param tasks their tasks other than the requests
+ * @param reports the signed-off reports that their body receives
  * @param sent what they or their agency have sent, each linked to where it can be read
  * @param actions their agency's actions
  * @param colleagues the URL for giving a colleague access; empty if they may not
@@ -63,6 +67,7 @@ public record LimitedCasePage(
     List<AnswerLine> details,
     List<ToDo> tasks,
     List<Outcome> outcomes,
+    List<Link> reports,
     List<Link> sent,
     List<Link> actions,
     String colleagues,
@@ -110,6 +115,7 @@ public record LimitedCasePage(
                     requests.stream().noneMatch(request -> request.href().startsWith(task.href())))
             .toList(),
         view.assessment().reviews().stream().flatMap(LimitedCasePage::outcomes).toList(),
+        reports(view),
         sent(view, head.base()),
         view.assessment().plan().actions().stream()
             .map(action -> link(action, head.base()))
@@ -297,5 +303,29 @@ public record LimitedCasePage(
     links.add(
         Link.to("Refer a case", Urls.of("p", view.caller().who().partnership().value(), "refer")));
     return links;
+  }
+
+  private static List<Link> reports(CaseView view) {
+    return view.assessment().reviews().stream()
+        .flatMap(
+            review ->
+                review.steps().stream()
+                    .flatMap(step -> ReviewDocument.receivedAt(review.type(), step.step()).stream())
+                    .filter(
+                        report ->
+                            ReviewDocuments.of(review, view.history())
+                                .latest(report.id(), Optional.empty())
+                                .isPresent())
+                    .map(
+                        report ->
+                            Link.to(
+                                report.name(),
+                                DocumentUrls.page(
+                                    view.caller(),
+                                    view.reference(),
+                                    review.review(),
+                                    report.id()))))
+        .distinct()
+        .toList();
   }
 }

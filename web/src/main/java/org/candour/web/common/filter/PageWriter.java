@@ -25,6 +25,7 @@ import org.candour.web.common.PageClock;
 import org.candour.web.common.SessionExpiryView;
 import org.candour.web.common.TemplateRenderer;
 import org.candour.web.common.savedforms.EditFormStamper;
+import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.common.savedforms.FormInputRestorer;
 import org.candour.web.sandbox.note.SandboxBanner;
 import org.eclipse.krazo.engine.Viewable;
@@ -67,6 +68,7 @@ public class PageWriter implements MessageBodyWriter<Viewable> {
     model.put("csrf", new CsrfField(mvc.getCsrf().getName(), mvc.getCsrf().getToken()));
     model.put("session", SessionExpiryView.of(request, limits, clock.sessionInstant()));
     model.put("sandbox", SandboxBanner.of(request));
+    FormBodyFilter.postedForm(request).ifPresent(form -> model.put("posted", form.all()));
     boolean done = model.get("page") instanceof Page otherPage && !otherPage.banner().isEmpty();
     String page =
         restorer.refill(

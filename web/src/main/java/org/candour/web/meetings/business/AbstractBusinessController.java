@@ -81,11 +81,12 @@ public abstract class AbstractBusinessController {
     CommandOptions sent = CommandOptionFields.options(form);
     return view.isOver()
         ? new CommandOptions(
-            EntryBasis.REPORT,
-            Optional.of(new OnDate(view.meeting().startsAt().day())),
-            sent.why(),
-            sent.seen(),
-            sent.key())
+                EntryBasis.REPORT,
+                Optional.of(new OnDate(view.meeting().startsAt().day())),
+                sent.why(),
+                sent.seen(),
+                sent.key())
+            .confirmingMatches(form.matchReason())
         : sent;
   }
 

@@ -19,15 +19,17 @@ import org.candour.application.business.BusinessService;
 import org.candour.application.business.BusinessView;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.publication.MeetingPublication;
 import org.candour.application.publication.PublicationService;
-import org.candour.application.publication.ReleaseSearch;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageResponses;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.form.DateInput;
 import org.candour.web.form.FieldError;
 import org.candour.web.form.FormData;
+import org.candour.web.form.OutcomePage;
 import org.jspecify.annotations.Nullable;
 
 /** The page for a public meeting's stream, questions from the public and publication. */
@@ -48,7 +50,7 @@ public class PublicPartController extends AbstractBusinessController {
     return pages.show(
         TEMPLATE,
         layout(view, TITLE).withBanner(FlashMessage.textFor(done)),
-        PublicPartPage.of(view, preview(view), search(view), FormData.empty(), List.of()));
+        PublicPartPage.of(view, preview(view), publication(view), FormData.empty(), List.of()));
   }
 
   @POST
@@ -66,27 +68,37 @@ public class PublicPartController extends AbstractBusinessController {
     }
     CommandOptions options =
         new CommandOptions(
-            received.when().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT,
-            received.when(),
-            Optional.empty(),
-            ItemFormPage.given(form, "seen"),
-            form.key());
+                received.when().isPresent() ? EntryBasis.REPORT : EntryBasis.ACT,
+                received.when(),
+                Optional.empty(),
+                ItemFormPage.given(form, "seen"),
+                form.key())
+            .confirmingMatches(form.matchReason());
     FlashMessage message =
-        form.is("do", "publish") && preview(view).pageIsOn()
-            ? FlashMessage.MEETING_PUBLISHED
-            : form.is("do", "unpublish") ? FlashMessage.MEETING_UNPUBLISHED : FlashMessage.RECORDED;
-    return execute(
-        view,
-        command(form),
-        options,
-        meetingUrl(view) + "/public",
-        message,
+        switch (form.text("do")) {
+          case "submit" -> FlashMessage.RELEASE_SUBMITTED;
+          case "publish" ->
+              preview(view).pageIsOn() ? FlashMessage.MEETING_PUBLISHED : FlashMessage.RECORDED;
+          case "unpublish" -> FlashMessage.MEETING_UNPUBLISHED;
+          default -> FlashMessage.RECORDED;
+        };
+    return OutcomePage.of(
+        publications.ofMeeting(view.caller().who(), body, meeting).execute(command(form), options),
+        after -> PageResponses.redirectTo(meetingUrl(view) + "/public", message),
         (status, reasons) ->
             showErrors(
                 status,
                 open(security),
                 form,
-                errors(reasons, "link", "asker", "question", "happened")));
+                errors(
+                    reasons,
+                    "link",
+                    "asker",
+                    "question",
+                    "happened",
+                    "checker",
+                    "reason",
+                    "looked")));
   }
 
   private static BusinessCommand command(FormData form) {
@@ -96,6 +108,9 @@ public class PublicPartController extends AbstractBusinessController {
           new BusinessCommand.RecordQuestion(form.text("asker"), form.text("question"));
       case "respond" -> new BusinessCommand.AnswerQuestion(place(form), form.text("response"));
       case "withdraw" -> new BusinessCommand.WithdrawBusinessEntry(place(form));
+      case "submit" ->
+          new BusinessCommand.SubmitMeeting(
+              form.person("checker"), form.text("reason"), form.is("looked", "yes"));
       case "publish" -> new BusinessCommand.PublishMeeting(true);
       case "unpublish" -> new BusinessCommand.PublishMeeting(false);
       default -> throw new BadRequestException();
@@ -108,7 +123,7 @@ public class PublicPartController extends AbstractBusinessController {
         status,
         TEMPLATE,
         layout(view, TITLE).failing(true),
-        PublicPartPage.of(view, preview(view), search(view), form, wrong));
+        PublicPartPage.of(view, preview(view), publication(view), form, wrong));
   }
 
   private BusinessView openPublic(SecurityContext security) {
@@ -124,7 +139,7 @@ public class PublicPartController extends AbstractBusinessController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private Optional<ReleaseSearch> search(BusinessView view) {
-    return publications.searchMeeting(view.caller().who(), body, meeting);
+  private Optional<MeetingPublication> publication(BusinessView view) {
+    return publications.ofMeeting(view.caller().who(), body, meeting).view();
   }
 }

@@ -1,12 +1,14 @@
 package org.candour.web.meetings.business;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.business.BusinessService;
 import org.candour.application.business.BusinessView;
-import org.candour.application.publication.ReleaseSearch;
+import org.candour.application.publication.MeetingPublication;
 import org.candour.application.store.publication.ReleaseRow;
+import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.web.common.Urls;
@@ -20,7 +22,7 @@ import org.candour.web.form.Question;
  *
  * @param link the value of the stream field
  * @param published when it was last published; empty if it is not on the public page
- * @param search the search for details of cases; empty outside the business unit
+ * @param publication empty for anyone but the business unit and the second person
  */
 public record PublicPartPage(
     BusinessView business,
@@ -30,7 +32,7 @@ public record PublicPartPage(
     Question.Parts received,
     String published,
     BusinessService.Preview preview,
-    List<ReleaseSearch> search,
+    List<MeetingPublication> publication,
     String publicUrl,
     FormData form,
     String key,
@@ -39,7 +41,7 @@ public record PublicPartPage(
   static PublicPartPage of(
       BusinessView view,
       BusinessService.Preview preview,
-      Optional<ReleaseSearch> search,
+      Optional<MeetingPublication> publication,
       FormData form,
       List<FieldError> wrong) {
     return new PublicPartPage(
@@ -50,7 +52,7 @@ public record PublicPartPage(
         Question.Parts.of("happened", form),
         view.published().map(LondonTime::format).orElse(""),
         preview,
-        search.stream().toList(),
+        publication.stream().toList(),
         Urls.of(
             "public",
             view.caller().who().partnership().value(),
@@ -83,5 +85,37 @@ public record PublicPartPage(
                     ? new Line(line.substring(ReleaseRow.HEADING.length()), true)
                     : new Line(line, false))
         .toList();
+  }
+
+  public List<Question.Pick> checkers(MeetingPublication state) {
+    return state.checkers().stream()
+        .map(
+            person ->
+                new Question.Pick(
+                    person.value(), business.name(person), form.is("checker", person.value())))
+        .sorted(Comparator.comparing(Question.Pick::label))
+        .toList();
+  }
+
+  /** Says who sent it to whom; empty if it awaits no confirmation. */
+  public String progress(MeetingPublication state) {
+    return state
+        .submission()
+        .map(
+            sent ->
+                business.name(sent.metadata().by().person())
+                    + " sent this to "
+                    + business.name(state.submitted().orElseThrow().checker())
+                    + " to confirm and publish."
+                    + (state.outdated() ? " It has changed since, so it must be sent again." : ""))
+        .orElse("");
+  }
+
+  public String matchReason(MeetingPublication state) {
+    return state.submitted().map(sent -> BusinessEvent.text(sent, BusinessEvent.REASON)).orElse("");
+  }
+
+  public boolean confirms(MeetingPublication state) {
+    return state.awaits(business.caller().who().person()) && !state.outdated();
   }
 }

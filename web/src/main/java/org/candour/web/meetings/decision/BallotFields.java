@@ -2,9 +2,7 @@ package org.candour.web.meetings.decision;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,6 +23,7 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.form.AnswerLine;
 import org.candour.web.form.CommandOptionFields;
@@ -42,15 +41,6 @@ record BallotFields(
     FormData formData) {
   private static final String VOTE = "vote-";
   private static final String CASTING = "casting-vote";
-
-  /** Returns those present in a voting seat, whether or not they have a vote on this item. */
-  private List<Attendee> members() {
-    Map<PersonId, Attendee> voters = new LinkedHashMap<>();
-    item.sitting().present().stream()
-        .filter(a -> a.as().seated() && a.seat().isPresent() && a.terms().votes())
-        .forEach(a -> voters.putIfAbsent(a.person(), a));
-    return List.copyOf(voters.values());
-  }
 
   private Headcount headcount() {
     return constitution()
@@ -121,17 +111,16 @@ record BallotFields(
         .toList();
   }
 
-  /** Returns the names of the members who have yet to declare their interests in a case. */
-  List<String> undeclaredVoters(String reference) {
-    return members().stream()
-        .filter(voter -> meeting.undeclaredCases(voter.person()).contains(reference))
-        .map(this::name)
+  /** Returns why the engine would refuse a decision made now, with the members' names. */
+  List<Reason> obstacles(String reference) {
+    SittingReadiness readiness = new SittingReadiness(item.sitting());
+    return Stream.concat(
+            readiness
+                .missingDeclarations(
+                    person -> meeting.undeclaredCases(person).contains(reference), this::name)
+                .stream(),
+            constitution().flatMap(readiness::missingChair).stream())
         .toList();
-  }
-
-  /** Whether members are present and the policy says who chairs them. */
-  boolean needsChair() {
-    return !members().isEmpty() && constitution().flatMap(Constitution::chairRule).isPresent();
   }
 
   /** Validates the submitted votes. */

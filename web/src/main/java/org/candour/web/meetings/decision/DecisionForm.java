@@ -19,7 +19,6 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.rule.Rule;
-import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.EscalationPosition;
 import org.candour.engine.assessment.Offer;
 import org.candour.engine.assessment.Offer.Act;
@@ -106,7 +105,12 @@ record DecisionForm(
         at + Urls.of("items", item.item()),
         at,
         ReasonView.of(step.rule()),
-        attendanceErrors().stream().map(error -> error.reason().says()).toList(),
+        obstacles().stream()
+            .map(
+                reason ->
+                    (reason.says() + reason.remedy().map(" "::concat).orElse(""))
+                        .replaceFirst("\\.$", ""))
+            .toList(),
         item.quorum().says(),
         item.quorum().allows(),
         settles(),
@@ -271,35 +275,19 @@ record DecisionForm(
     }
     wrong.addAll(FormAnswers.allowingDepartures(asks(), formData).errors());
     List<FieldError> invalidVotes = ballots().validate();
-    wrong.addAll(attendanceErrors());
+    obstacles()
+        .forEach(
+            reason ->
+                wrong.add(
+                    FieldError.of(reason, reason.field().filter("votes"::equals).orElse(""))));
     wrong.addAll(invalidVotes.isEmpty() ? ballots().checkCarried(escalationRule()) : invalidVotes);
     wrong.addAll(CommandOptionFields.validate(formData));
     return wrong;
   }
 
-  /**
-   * A decision made now needs a chair, and voters who have declared their interests. One that is
-   * reported afterwards is recorded as it happened.
-   */
-  private List<FieldError> attendanceErrors() {
-    if (formData.is("basis", "report")) {
-      return List.of();
-    }
-    List<FieldError> wrong = new ArrayList<>();
-    List<String> undeclared = ballots().undeclaredVoters(view.reference());
-    if (!undeclared.isEmpty()) {
-      wrong.add(
-          FieldError.input(
-              "votes",
-              Sentence.and(undeclared)
-                  + " must declare any interests before the vote. The meeting page has a link to record each declaration"));
-    }
-    if (item.sitting().chair().isEmpty() && ballots().needsChair()) {
-      wrong.add(
-          FieldError.input(
-              "", "Record who is chairing, on the meeting page, before you record the decision"));
-    }
-    return wrong;
+  /** Warns before the check page. A decision that is reported afterwards is flagged instead. */
+  private List<Reason> obstacles() {
+    return formData.is("basis", "report") ? List.of() : ballots().obstacles(view.reference());
   }
 
   private Optional<Rule> escalationRule() {

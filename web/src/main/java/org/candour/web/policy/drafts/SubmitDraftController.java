@@ -55,9 +55,6 @@ import org.candour.web.policy.parts.QuestionView;
 public class SubmitDraftController {
   private static final int MAX_SUMMARY_LENGTH = 4000;
 
-  /** A date more years ahead than this is treated as a typing error. */
-  private static final int MAX_YEARS_AHEAD = 2;
-
   @Inject Casework casework;
   @Inject PageCallerResolver callers;
   @Inject PageResponses pages;
@@ -183,12 +180,6 @@ public class SubmitDraftController {
       errors.add(FieldError.input("from", "The date " + from.errors().get()));
     } else if (from.when().isEmpty()) {
       errors.add(FieldError.input("from", "Enter the date it takes effect"));
-    } else if (from.when()
-        .get()
-        .day()
-        .isAfter(LondonTime.dayOf(casework.now()).plusYears(MAX_YEARS_AHEAD))) {
-      errors.add(
-          FieldError.input("from", "The date must be within the next 2 years. Check the year"));
     }
     String summary = formData.text("summary");
     if (summary.isEmpty()) {

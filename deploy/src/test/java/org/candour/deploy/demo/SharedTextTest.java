@@ -1,0 +1,431 @@
+package org.candour.deploy.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+import static org.candour.deploy.publication.PublishingCase.refusal;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.api.business.BusinessCommandParser;
+import org.candour.api.cases.CaseCommandParser;
+import org.candour.api.json.JsonRequest;
+import org.candour.application.Casework;
+import org.candour.application.business.BusinessView;
+import org.candour.application.cases.CaseView;
+import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
+import org.candour.application.command.DisclosureCommand;
+import org.candour.application.command.ErasureCommand;
+import org.candour.application.command.LearningCommand;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.TenantUser;
+import org.candour.application.copies.Copy;
+import org.candour.application.disclosure.ReferredText;
+import org.candour.application.erasure.ErasureScope;
+import org.candour.application.erasure.StoredData;
+import org.candour.application.files.AttachmentTarget;
+import org.candour.application.files.IncomingFile;
+import org.candour.application.journal.Redactor;
+import org.candour.application.learning.LearningItem;
+import org.candour.application.store.Ids;
+import org.candour.application.store.StoredValue;
+import org.candour.application.store.disclosure.DisclosureRepository;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("Text that leaves a case")
+class SharedTextTest {
+  private static final TenantUser UNIT = user("grace-adeyemi");
+  private static final TenantUser SURGERY = user("sunil-mehra");
+  private static final TenantUser MEMBER = user("joanne-tranter");
+  private static final String REVIEW = "review-1";
+  private static final String BODY = "csp";
+  private static final CommandOptions NOW = CommandOptions.now();
+  private static final CommandOptions CONFIRMED = NOW.confirmingMatches("It is someone else.");
+
+  private static DemoFixture fixture;
+  private static Casework casework;
+  private static String meeting;
+
+  @BeforeAll
+  static void open() throws Exception {
+    fixture = DemoFixture.copyOf("mk-together");
+    casework = fixture.casework;
+    meeting =
+        done(casework
+                .meetings()
+                .call(UNIT, BODY, new OnDate(LocalDate.of(2026, 9, 1)), MeetingMode.IN_ROOM, NOW))
+            .status()
+            .meeting();
+  }
+
+  @AfterAll
+  static void close() {
+    fixture.close();
+  }
+
+  @Test
+  void takes_a_reason_each_time_its_audience_widens() {
+    String reference = refer("Robin Quennell");
+    assertThat(refusal(finding(reference, "Quennell was not seen alone.", false, NOW)))
+        .contains("“Quennell”");
+    done(finding(reference, "Quennell was not seen alone.", false, CONFIRMED));
+    String id = new LearningJournal(history(reference)).findings().get(0).id();
+    LearningCommand share =
+        new LearningCommand.ClassifyFinding(
+            REVIEW, id, List.of("neglect"), false, false, true, List.of());
+
+    assertThat(refusal(casework.learning().execute(UNIT, reference, share, NOW)))
+        .contains("“Quennell”");
+    assertThat(sharedFindings()).doesNotContain("Quennell");
+    done(casework.learning().execute(UNIT, reference, share, CONFIRMED));
+    done(casework.learning().execute(UNIT, reference, share, NOW));
+    assertThat(sharedFindings()).contains("Quennell");
+    assertThat(history(reference).toString()).contains("It is someone else.");
+  }
+
+  @Test
+  void is_checked_in_an_action_its_correction_and_its_files() throws IOException {
+    String reference = refer("Tamsin Yaxley");
+    assertThat(refusal(action(reference, "Visit Tamsin.", NOW))).contains("“Tamsin”");
+    long place = done(action(reference, "Visit the family.", NOW)).history().size();
+    assertThat(
+            refusal(
+                casework
+                    .cases()
+                    .execute(
+                        UNIT,
+                        reference,
+                        new CorrectionCommand.Correct(
+                            place,
+                            ActionPlanEvent.ActionAgreed.TEXT,
+                            new Value.Text("Visit the Yaxleys.")),
+                        NOW)))
+        .contains("“Yaxleys”");
+    assertThat(
+            refusal(
+                attach(
+                    new AttachmentTarget.InCase(
+                        reference,
+                        Optional.of(new ReviewStepKey(REVIEW, "action-1")),
+                        Optional.empty(),
+                        Optional.empty()),
+                    "Tamsin was seen.")))
+        .contains("“Tamsin”");
+    assertThat(
+            refusal(
+                attach(
+                    new AttachmentTarget.AtMeeting(BODY, meeting, Optional.empty()),
+                    "Tamsin Yaxley was seen.")))
+        .contains("“Tamsin Yaxley”");
+    done(attach(new AttachmentTarget.InCase(reference), "Tamsin Yaxley was seen."));
+  }
+
+  @Test
+  void is_withheld_when_a_name_in_it_joins_the_family() {
+    String reference = refer("Orla Vantage");
+    done(finding(reference, "Nobody asked about Kasimir.", true, NOW));
+    assertThat(sharedFindings()).contains("Kasimir");
+
+    done(
+        onCase(
+            reference, "{'do': 'record-facts', 'facts': {'subject-name': 'Orla Kasimir'}}", NOW));
+    assertThat(sharedFindings()).doesNotContain("Kasimir");
+    assertThat(casework.learning().findings(UNIT))
+        .filteredOn(item -> item.text().contains("Kasimir"))
+        .extracting(LearningItem::shared)
+        .containsExactly(false);
+    done(
+        casework
+            .referredTexts()
+            .confirm(
+                UNIT,
+                new DisclosureCommand.ConfirmMatches(
+                    referred(reference).get(0).id(), "It is a ward."),
+                NOW));
+    assertThat(sharedFindings()).contains("Kasimir");
+    assertThat(referred(reference)).isEmpty();
+  }
+
+  @Test
+  void cannot_be_used_to_try_names() {
+    String reference = refer("Imogen Zellweger");
+    assertThat(refusal(item(UNIT, "Imogen Zellweger", NOW)))
+        .contains("“Imogen Zellweger”")
+        .doesNotContain(reference);
+    done(item(UNIT, "Imogen from the library", NOW));
+    done(item(MEMBER, "About Imogen Zellweger", NOW));
+
+    assertThat(referred(reference))
+        .singleElement()
+        .extracting(ReferredText::author)
+        .isEqualTo("Joanne Tranter");
+    assertThat(casework.referredTexts().list(MEMBER)).isEmpty();
+    assertThat(
+            refusal(
+                casework
+                    .referredTexts()
+                    .confirm(
+                        MEMBER,
+                        new DisclosureCommand.ConfirmMatches(
+                            referred(reference).get(0).id(), "Fine."),
+                        NOW)))
+        .contains("no longer");
+  }
+
+  @Test
+  void loses_an_erased_name_and_keeps_the_rest() throws IOException {
+    String reference = refer("Lucan Tranter");
+    done(action(reference, "Visit Lucan with Joanne Tranter.", CONFIRMED));
+    done(finding(reference, "Lucan Tranter was not heard.", true, CONFIRMED));
+    done(item(UNIT, "An update on Lucan Tranter", CONFIRMED));
+    done(attach(new AttachmentTarget.InCase(reference), "Lucan was seen."));
+    done(
+        fixture.attachments.attach(
+            UNIT,
+            new AttachmentTarget.AtMeeting(BODY, meeting, Optional.empty()),
+            file("About Lucan Tranter."),
+            CONFIRMED));
+    done(finding(refer("Odile Farthing"), "As with Lucan Tranter.", true, NOW));
+    ErasureScope scope = new ErasureScope.Case(reference);
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(2, "subject-name")), "The family asked.");
+    assertThat(casework.erasure().preview(UNIT, scope, erase).orElseThrow().copies())
+        .extracting(Copy::fate)
+        .containsExactly(
+            Copy.Fate.REDACTED,
+            Copy.Fate.REDACTED,
+            Copy.Fate.UPLOADED,
+            Copy.Fate.REDACTED,
+            Copy.Fate.REDACTED,
+            Copy.Fate.ERASED);
+
+    CaseView after = done(casework.cases().execute(UNIT, reference, erase, NOW));
+
+    assertThat(after.assessment().plan().actions().get(0).what().words())
+        .isEqualTo("Visit " + Redactor.MARKER + " with Joanne Tranter.");
+    assertThat(sharedFindings())
+        .contains(Redactor.MARKER + " was not heard.")
+        .doesNotContain("Lucan");
+    assertThat(casework.business().view(MEMBER, BODY, meeting).orElseThrow().items())
+        .extracting(BusinessView.Item::title)
+        .contains("An update on " + Redactor.MARKER);
+    for (String subject : List.of(after.id(), Ids.ofBody(BODY))) {
+      List<StoredValue> stored =
+          fixture
+              .installation
+              .store()
+              .inTransactionWithRetry(tx -> tx.journals().values(UNIT.partnership(), subject));
+      assertThat(stored.stream().flatMap(value -> value.content().stream()).map(ByteString::utf8))
+          .isNotEmpty()
+          .noneMatch(text -> text.contains("Lucan"));
+    }
+    assertThat(casework.overview().view(UNIT, reference).orElseThrow().intact()).isTrue();
+  }
+
+  @Test
+  void an_organisations_name_can_be_erased() {
+    ErasureScope scope = new ErasureScope.Partnership();
+    StoredData.Item item =
+        casework.erasure().list(UNIT, scope).orElseThrow().items().stream()
+            .filter(found -> found.label().endsWith("Name and location"))
+            .findFirst()
+            .orElseThrow();
+    Predicate<Agency> named =
+        agency ->
+            agency.isOrganisation()
+                && item.label().contains(agency.name().replaceFirst(" \\(.*", ""));
+    assertThat(framework().agencies().values()).anyMatch(named);
+    done(
+        casework
+            .erasure()
+            .erase(
+                UNIT,
+                scope,
+                new ErasureCommand.EraseItems(Set.of(item.id()), "It is a childminder."),
+                NOW));
+    assertThat(framework().agencies().values()).noneMatch(named);
+  }
+
+  @Test
+  void a_board_that_only_receives_a_report_sees_that_report() {
+    List<CaseView> received = new ArrayList<>();
+    String reference = consideredCase();
+    for (DemoUser person : DemoUser.all()) {
+      TenantUser reader = new TenantUser(UNIT.partnership(), person.person());
+      casework
+          .cases()
+          .view(reader, reference)
+          .filter(view -> view.isLimited() && view.assessment().facts().values().isEmpty())
+          .ifPresent(received::add);
+    }
+    assertThat(received)
+        .isNotEmpty()
+        .allSatisfy(
+            view -> {
+              assertThat(view.history())
+                  .filteredOn(entry -> entry.what().attachedFile().isPresent())
+                  .hasSize(1);
+              assertThat(view.history())
+                  .noneMatch(
+                      entry ->
+                          entry.what() instanceof CommissionEvent
+                              || entry.what() instanceof FamilyEvent);
+              Sitting sitting =
+                  view.history().stream()
+                      .flatMap(entry -> entry.what().basedOnSitting().stream())
+                      .findFirst()
+                      .orElseThrow();
+              assertThat(
+                      casework
+                          .meetings()
+                          .view(view.caller().who(), sitting.body(), sitting.meeting())
+                          .orElseThrow()
+                          .status()
+                          .items())
+                  .isNotEmpty();
+            });
+  }
+
+  private static String consideredCase() {
+    return fixture
+        .installation
+        .store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(DisclosureRepository.class).everyRecord(UNIT.partnership()).stream()
+                    .filter(
+                        row ->
+                            tx.meetings().ofCase(UNIT.partnership(), row.id()).stream()
+                                .anyMatch(
+                                    listing ->
+                                        listing
+                                            .item()
+                                            .step()
+                                            .equals(Optional.of("partnership-considers"))))
+                    .findFirst()
+                    .orElseThrow()
+                    .reference());
+  }
+
+  private static TenantUser user(String id) {
+    return new TenantUser(new PartnershipId("mk-together"), new PersonId(id));
+  }
+
+  private static Framework framework() {
+    return casework.partnerships().resolveCaller(UNIT).orElseThrow().framework();
+  }
+
+  private static JsonRequest json(String text) {
+    try {
+      return JsonRequest.of((ObjectNode) new ObjectMapper().readTree(text.replace('\'', '"')));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String refer(String name) {
+    JsonRequest referral =
+        json(
+            "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'subject-name': '"
+                + name
+                + "'}, 'answers': {'reason': 'Injured.'}}");
+    return done(casework
+            .cases()
+            .refer(UNIT, CaseCommandParser.referral(referral, framework()), NOW))
+        .reference();
+  }
+
+  private static Outcome<CaseView> onCase(
+      String reference, String command, CommandOptions options) {
+    return casework
+        .cases()
+        .execute(UNIT, reference, CaseCommandParser.read(json(command), framework()), options);
+  }
+
+  private static Outcome<CaseView> action(String reference, String text, CommandOptions options) {
+    return onCase(
+        reference,
+        "{'do': 'agree-actions', 'review': 'review-1', 'recommends': 'Listen.', 'actions': [{'what': '"
+            + text
+            + "', 'measure': 'Done.', 'agency': 'mkcc', 'by': '2026-09-01'}]}",
+        options);
+  }
+
+  private static Outcome<?> finding(
+      String reference, String text, boolean shared, CommandOptions options) {
+    return casework
+        .learning()
+        .execute(
+            UNIT,
+            reference,
+            new LearningCommand.RecordFinding(
+                REVIEW, text, List.of("neglect"), false, false, shared, List.of(), false),
+            options);
+  }
+
+  private static Outcome<?> item(TenantUser by, String title, CommandOptions options) {
+    return casework
+        .business()
+        .execute(
+            by,
+            BODY,
+            meeting,
+            BusinessCommandParser.read(
+                json("{'do': 'add-item', 'title': '" + title + "', 'inPublic': true}")),
+            options);
+  }
+
+  private static Outcome<?> attach(AttachmentTarget target, String text) throws IOException {
+    return fixture.attachments.attach(UNIT, target, file(text), NOW);
+  }
+
+  private static IncomingFile file(String text) {
+    return new IncomingFile(
+        "Notes.txt", new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  private static List<JournalEntry> history(String reference) {
+    return casework.cases().view(UNIT, reference).orElseThrow().history();
+  }
+
+  private static String sharedFindings() {
+    return casework.learning().findings(SURGERY).toString();
+  }
+
+  private static List<ReferredText> referred(String reference) {
+    return casework.referredTexts().list(UNIT).orElseThrow().stream()
+        .filter(text -> text.matched().equals(reference))
+        .toList();
+  }
+}

@@ -1,0 +1,234 @@
+package org.candour.deploy.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.candour.api.json.ApiVersionFallbacks;
+import org.candour.deploy.launch.TestClock;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * One table of refusals, each tried on its page, through the current API version and through a
+ * released one.
+ */
+@DisplayName("Pages and the API refuse the same")
+class SameRulesIT extends AbstractHttpTestCase {
+  private static final String KENT = "/partnerships/kent";
+  private static final String CURRENT = ApiVersionFallbacks.DECEMBER_30.toString();
+  private static final String RELEASED = ApiVersionFallbacks.DECEMBER_26.toString();
+
+  /** Whom a rule binds while the installation is not strict. */
+  private enum Binds {
+    EVERY_VERSION,
+    CURRENT_VERSION
+  }
+
+  private record Refusal(
+      String words,
+      Binds binds,
+      Supplier<RawHttpResponse> page,
+      Function<String, RawHttpResponse> api) {}
+
+  @TestFactory
+  Stream<DynamicTest> refusals() {
+    return Stream.of(atMeeting(), inCase(), inPublic())
+        .flatMap(List::stream)
+        .map(
+            refusal ->
+                DynamicTest.dynamicTest(
+                    refusal.words(),
+                    () -> {
+                      assertSays(422, refusal.words(), refusal.page().get());
+                      RawHttpResponse current = refusal.api().apply(CURRENT);
+                      assertThat(current.status()).isEqualTo(422);
+                      assertThat(current.body()).contains(refusal.words());
+                      RawHttpResponse released = refusal.api().apply(RELEASED);
+                      assertThat(released.status()).isIn(200, 422);
+                      assertThat(released.body().contains(refusal.words()))
+                          .as(released.body())
+                          .isEqualTo(refusal.binds() == Binds.EVERY_VERSION);
+                    }));
+  }
+
+  @Test
+  void a_page_offers_to_send_matched_words_again_with_a_reason() {
+    RawHttpUser unit = businessUnit();
+    String url = page(child(unit, "Perrin Oakhollow")) + "/actions/add";
+    Document refused =
+        Jsoup.parse(
+            unit.post(url, "from", "review-1", "recommends", "Thank Councillor Oakhollow.").body());
+    List<String> fields =
+        new ArrayList<>(
+            List.of(
+                refused.select("textarea[form=confirm-matches]").attr("name"),
+                "She is a board member."));
+    refused
+        .select("#confirm-matches input")
+        .forEach(input -> fields.addAll(List.of(input.attr("name"), input.val())));
+
+    assertThat(unit.postBody(url, RawHttpUser.form(fields)).status()).isEqualTo(303);
+  }
+
+  private static List<Refusal> atMeeting() {
+    RawHttpUser unit = RawHttpUser.signedIn(baseUrl(), "diane-whitlock");
+    String day = TestClock.today().minusDays(1).toString();
+    String record =
+        created(
+            unit,
+            KENT + "/cases",
+            """
+        {'type': 'rapid-review', 'agency': 'county-council', 'facts': {'child-name': 'Tobin Ashgrove', 'born': '2020-01-01', 'incident-on': '%1$s',
+        'council-aware': '%1$sT10:00:00Z', 'panel-notified': true, 'panel-notified-on': '%1$s', 'abuse': 'suspected', 'died': false,
+        'seriously-harmed': true, 'place': 'our-area', 'normally-resident': true, 'looked-after': false},
+        'answers': {'what-happened': 'Injured.', 'initial-assessment': 'Serious.', 'national-reference': 'NP-1'}}"""
+                .formatted(day));
+    String meeting =
+        created(
+            unit,
+            KENT + "/bodies/rapid-review-group/meetings",
+            "{'startsAt': '" + TestClock.today() + "', 'mode': 'in-room'}");
+    String item =
+        item(
+            done(
+                unit,
+                meeting + "/entries",
+                "{'do': 'list-item', 'reference': '"
+                    + last(record)
+                    + "', 'review': 'review-1', 'step': 'decision'}"));
+    done(
+        unit,
+        meeting + "/entries",
+        "{'do': 'arrive', 'person': 'amara-cole', 'seat': 'local-authority', 'as': 'member', 'mode': 'in-room'}");
+    RawHttpUser school = RawHttpUser.signedIn(baseUrl(), "joanna-reeve");
+    done(
+        unit,
+        record + "/entries",
+        "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['org-1']}");
+    for (String step : List.of("national-notification", "summaries-requested")) {
+      done(
+          unit,
+          record + "/entries",
+          "{'do': 'do-step', 'review': 'review-1', 'step': '" + step + "', 'basis': 'report'}");
+    }
+    done(
+        school,
+        record + "/access/entries",
+        "{'do': 'declare', 'person': 'joanna-reeve', 'declarations': ['no-conflict', 'confidentiality']}");
+    Supplier<RawHttpResponse> form =
+        () -> unit.post(page(meeting) + "/items/" + item, "option", "none", "stage", "check");
+    Function<String, RawHttpResponse> decide =
+        entry(unit, meeting, "{'do': 'decide-item', 'item': '" + item + "', 'option': 'none'}");
+    return List.of(
+        new Refusal(
+            "Enter what your agency knows",
+            Binds.CURRENT_VERSION,
+            () ->
+                school.post(
+                    page(record) + "/reviews/review-1/steps/agency-summaries/return/org-1",
+                    "do",
+                    "send-incomplete",
+                    "option",
+                    "summary"),
+            entry(
+                school,
+                record,
+                "{'do': 'do-step', 'review': 'review-1', 'step': 'agency-summaries', 'agency': 'org-1', 'answer': 'summary'}")),
+        new Refusal(
+            "must declare any interests before the vote", Binds.CURRENT_VERSION, form, decide),
+        new Refusal(
+            "Record who is chairing, on the meeting page", Binds.CURRENT_VERSION, form, decide),
+        new Refusal(
+            "before taking the chair",
+            Binds.CURRENT_VERSION,
+            () -> unit.post(page(meeting) + "/chair", "chair", "amara-cole"),
+            entry(unit, meeting, "{'do': 'take-chair', 'person': 'amara-cole'}")));
+  }
+
+  private static List<Refusal> inCase() {
+    RawHttpUser unit = businessUnit();
+    String record = child(unit, "Wren Halloway");
+    return List.of(
+        new Refusal(
+            "may identify a person",
+            Binds.EVERY_VERSION,
+            () ->
+                unit.post(
+                    page(record) + "/actions/add", "from", "review-1", "recommends", "Visit Wren."),
+            entry(
+                unit,
+                record,
+                "{'do': 'agree-actions', 'review': 'review-1', 'recommends': 'Visit Wren.'}")),
+        new Refusal(
+            "different from the current one",
+            Binds.CURRENT_VERSION,
+            () ->
+                unit.post(
+                    page(record) + "/history/3/correct",
+                    "field",
+                    "reason",
+                    "value-reason",
+                    "Injured.",
+                    "stage",
+                    "check"),
+            entry(
+                unit,
+                record,
+                "{'do': 'correct', 'place': 3, 'field': 'reason', 'value': 'Injured.'}")));
+  }
+
+  private static List<Refusal> inPublic() {
+    RawHttpUser unit = businessUnit();
+    String meeting =
+        created(
+            unit,
+            MK + "/bodies/csp/meetings",
+            "{'startsAt': '" + TestClock.today().plusDays(300) + "', 'mode': 'in-room'}");
+    return List.of(
+        new Refusal(
+            "A second person must confirm",
+            Binds.CURRENT_VERSION,
+            () -> unit.post(page(meeting) + "/public", "do", "publish"),
+            entry(unit, meeting + "/business", "{'do': 'publish-meeting'}")));
+  }
+
+  private static String child(RawHttpUser unit, String name) {
+    return created(
+        unit,
+        MK + "/cases",
+        "{'type': 'child-rapid-review', 'agency': 'mkcc', 'facts': {'subject': 'child', 'subject-name': '"
+            + name
+            + "'}, 'answers': {'reason': 'Injured.'}}");
+  }
+
+  private static String created(RawHttpUser user, String path, String json) {
+    return path + "/" + last(done(user, path, json).header("Location").orElseThrow());
+  }
+
+  private static Function<String, RawHttpResponse> entry(
+      RawHttpUser user, String resource, String json) {
+    return version ->
+        user.api(
+            "POST",
+            resource + "/entries",
+            json,
+            ApiVersionFallbacks.HEADER,
+            version,
+            "If-Match",
+            user.api("GET", resource, "").header("ETag").orElseThrow());
+  }
+
+  private static String page(String resource) {
+    return resource
+        .replace("/partnerships/", "/p/")
+        .replaceFirst("/bodies/([^/]+)/meetings", "/meetings/$1");
+  }
+}

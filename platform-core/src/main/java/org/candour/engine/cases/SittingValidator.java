@@ -1,0 +1,34 @@
+package org.candour.engine.cases;
+
+import java.util.Optional;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.decisions.SittingReadiness;
+import org.candour.engine.documents.Gaps;
+import org.candour.engine.validation.ValidationResult;
+
+/** Checks that a meeting was {@linkplain SittingReadiness ready} for the decision that it takes. */
+final class SittingValidator {
+  private SittingValidator() {}
+
+  static void validate(
+      JournalEvent event, CaseContext context, Readership readership, ValidationResult result) {
+    Optional<Sitting> sitting =
+        event.basedOnSitting().filter(at -> ReviewJournalIndex.outcomeOf(event).isPresent());
+    if (sitting.isEmpty()) {
+      return;
+    }
+    SittingReadiness readiness = new SittingReadiness(sitting.get());
+    readiness
+        .missingDeclarations(
+            person -> readership.mustDeclare(context.caseFile(), context.assessment(), person),
+            Attendee::shownAs)
+        .ifPresent(reason -> result.addStrictRequirement(reason, Gaps.WITHOUT_DECLARATIONS));
+    Optional.ofNullable(context.framework().bodies().get(sitting.get().body()))
+        .filter(constitution -> !result.forbids("chair"))
+        .flatMap(readiness::missingChair)
+        .ifPresent(reason -> result.addStrictRequirement(reason, Gaps.WITHOUT_CHAIR));
+  }
+}

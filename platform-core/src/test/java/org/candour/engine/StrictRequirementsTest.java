@@ -1,0 +1,71 @@
+package org.candour.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+import org.candour.engine.validation.Strictness;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@DisplayName("A strict requirement refuses an act, and flags a released client's")
+class StrictRequirementsTest {
+  private final CaseScenario asked = CaseScenario.referred().asked();
+
+  @ParameterizedTest
+  @ValueSource(strings = {" ", "x."})
+  void a_return_has_content(String text) {
+    assertStrict(
+        new ProgressEvent.StepDone(
+            "r1",
+            "returns",
+            Optional.of("icb"),
+            Optional.of("return"),
+            Map.of("note", new Value.Text(text))),
+        "Enter what your agency knows");
+  }
+
+  @Test
+  void only_a_full_reader_changes_the_case_details() {
+    assertStrict(
+        new ReviewEvent.FactsRecorded(Map.of("died", new Value.YesNo(true))),
+        "read the whole case");
+  }
+
+  private void assertStrict(JournalEvent event, String words) {
+    assertThat(((Ruling.Refused) ruling(event, Strictness.FULL)).reasons().toString())
+        .contains(words);
+    JournalEntry accepted = ((Ruling.Admitted) ruling(event, Strictness.PARTIAL)).entries().get(0);
+    assertThat(accepted.effective()).isTrue();
+    assertThat(accepted.verdict().marks()).extracting(EntryFlag::kind).contains(EntryFlag.Kind.GAP);
+  }
+
+  private Ruling ruling(JournalEvent event, Strictness strictness) {
+    Instant now = asked.assessment().about();
+    return Engine.validate(
+        asked.caseFile(),
+        new Proposal(
+            List.of(event),
+            new AtInstant(now),
+            now,
+            new Actor(PeopleFixtures.CLERK, "clerk"),
+            EntryBasis.ACT,
+            Optional.empty(),
+            strictness));
+  }
+}
