@@ -162,11 +162,7 @@ class EngineComparisonBenchmark {
     }
     System.out.printf(
         "%-30s %9s %9s %7s   %s%n",
-        "a second, " + THREADS + " threads",
-        "Candour",
-        "Flowable",
-        "times",
-        "in single runs");
+        "a second, " + THREADS + " threads", "Candour", "Flowable", "times", "in single runs");
     rows.forEach(Row::print);
   }
 

@@ -8,6 +8,7 @@ import org.candour.application.request.Caller;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.journal.BusinessEvent.MotionPut;
+import org.candour.engine.retention.RetentionStatus;
 import org.candour.web.common.Urls;
 
 /**
@@ -64,6 +65,7 @@ public record BusinessPanel(
     int papers =
         (int)
             item.item().papers().stream()
+                .filter(entry -> !RetentionStatus.personal(entry).isEmpty())
                 .filter(
                     entry -> entry.what().attachedFile().flatMap(AttachedFile::replaces).isEmpty())
                 .count();
