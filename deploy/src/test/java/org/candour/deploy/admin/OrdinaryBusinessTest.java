@@ -52,6 +52,8 @@ import org.candour.application.publication.PublicPageService;
 import org.candour.application.publication.PublicationService;
 import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.search.SearchResults;
+import org.candour.application.store.files.FileRepository;
+import org.candour.application.store.files.FileRow;
 import org.candour.application.store.publication.ReleaseRow;
 import org.candour.domain.body.AttendanceClass;
 import org.candour.domain.body.MeetingMode;
@@ -678,6 +680,17 @@ class OrdinaryBusinessTest {
     done(submit("fire", "It is in the news."));
     assertThat(done(publish("fire", Strictness.FULL)).published()).isPresent();
     done(by("clerk", new BusinessCommand.PublishMeeting(false)));
+  }
+
+  @Test
+  void a_paper_that_awaits_its_virus_scan_is_not_published_unsearched() throws IOException {
+    String file = done(attach("clerk", add("Lighting", Optional.empty()), "Paper.txt")).id();
+    installation
+        .store()
+        .inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).recordScan(MK, file, FileRow.Scan.WAITS));
+
+    assertThat(refused(publish("clerk", Strictness.LENIENT))).contains("scanned for viruses");
   }
 
   private static void onCase(String reference, CaseCommand command) {

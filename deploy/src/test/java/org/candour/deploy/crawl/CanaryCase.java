@@ -268,7 +268,7 @@ final class CanaryCase {
     body = ROLE.matcher(body).replaceAll(name -> people.get(Role.valueOf(name.group(1))));
     String what = "response to POST " + url;
     CrawlRequest request = new CrawlRequest(what, "POST", url, "application/json", body, Map.of());
-    CrawlResponse response = send(role, request);
+    CrawlResponse response = request.sendConfirming(next -> send(role, next));
     if (response.status() != PRECONDITION_REQUIRED) {
       return parse(request, response);
     }
@@ -282,7 +282,7 @@ final class CanaryCase {
   }
 
   JsonNode json(Role role, CrawlRequest request) {
-    return parse(request, send(role, request));
+    return parse(request, request.sendConfirming(next -> send(role, next)));
   }
 
   private static JsonNode parse(CrawlRequest request, CrawlResponse response) {

@@ -1,6 +1,8 @@
 package org.candour.deploy.crawl;
 
 import java.util.Map;
+import java.util.function.Function;
+import org.candour.application.disclosure.DisclosureGate;
 
 /**
  * A request that is ready to send.
@@ -33,5 +35,29 @@ record CrawlRequest(
   @Override
   public String toString() {
     return method + " " + path + (body.isEmpty() ? "" : " " + body);
+  }
+
+  /** Sends it, and again with a reason if the disclosure check matches the marker words in it. */
+  CrawlResponse sendConfirming(Function<CrawlRequest, CrawlResponse> sender) {
+    CrawlResponse response = sender.apply(this);
+    if (response.isSuccessful() || !response.body().contains(DisclosureGate.REMEDY)) {
+      return response;
+    }
+    return sender.apply(
+        body.startsWith("{")
+            ? new CrawlRequest(
+                operation,
+                method,
+                path,
+                type,
+                "{\"matchReason\": \"Test\", " + body.substring(1),
+                headers)
+            : new CrawlRequest(
+                operation,
+                method,
+                path + (path.contains("?") ? "&" : "?") + "matchReason=Test",
+                type,
+                body,
+                headers));
   }
 }

@@ -106,7 +106,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
             + story.decision()
             + "', 'why': 'There is no earlier day.'}");
     post(unit, meeting + "/entries", story.arrival());
-    Map<String, String> all = values(unit, story, aCase, meeting);
+    Map<String, String> all = values(cast, story, aCase, meeting);
     all.put("mark", mark);
     aPastReview(unit, base, mark, all);
     someLearning(unit, base, aCase, mark, all);
@@ -184,7 +184,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   private static Map<String, String> values(
-      CrawlUser unit, SetupScript story, String aCase, String meeting) {
+      CaseParticipantsSetup.Cast cast, SetupScript story, String aCase, String meeting) {
+    CrawlUser unit = cast.unit();
     String base = "/api/partnerships/" + story.partnership();
     JsonNode file = get(unit, aCase);
     JsonNode review = file.path("reviews").path(0);
@@ -205,7 +206,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("paper", file.at("/papers/0/paper").asText(none()));
     all.put("type", review.at("/type/id").asText());
     aRegister(unit, base, all);
-    aPeriodReport(unit, base, all);
+    aPeriodReport(cast, base, all);
     audits(unit, base, story.agency(), all);
     all.put("step", offer(review.path("next")).orElseThrow());
     all.put("act", "do");
@@ -703,7 +704,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   /** Starts an annual report, and writes the sections that it needs before it can be sent. */
-  private static void aPeriodReport(CrawlUser unit, String base, Map<String, String> all) {
+  private static void aPeriodReport(
+      CaseParticipantsSetup.Cast cast, String base, Map<String, String> all) {
+    CrawlUser unit = cast.unit();
     JsonNode listed = get(unit, base + "/reports").at("/reports/0");
     String register = listed.path("register").asText();
     String period =
@@ -728,7 +731,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     sections.forEach(
         section ->
             post(
-                unit,
+                section.path("canWrite").asBoolean() ? unit : cast.scrutineer().orElseThrow(),
                 report + "/entries",
                 "{'do': 'write-section', 'section': '"
                     + section.path("id").asText()
@@ -1049,7 +1052,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   private static JsonNode sent(CrawlUser who, CrawlRequest ask) {
-    CrawlResponse answer = who.send(ask);
+    CrawlResponse answer = ask.sendConfirming(who::send);
     if (!answer.isSuccessful()) {
       throw new IllegalStateException(ask + "\n" + answer);
     }

@@ -1,6 +1,7 @@
 package org.candour.deploy.launch;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -168,10 +169,10 @@ public final class RunningService implements AutoCloseable {
    * created.
    */
   public String log() {
-    try (Stream<Path> files = Files.walk(home)) {
+    try {
       StringBuilder log = new StringBuilder();
       List.copyOf(said).forEach(line -> log.append(line).append('\n'));
-      for (Path file : files.filter(f -> f.toString().endsWith(".log")).sorted().toList()) {
+      for (Path file : logsIn(home.toFile()).sorted().toList()) {
         log.append(Files.readString(file, StandardCharsets.ISO_8859_1));
       }
       return log.toString();
@@ -240,5 +241,14 @@ public final class RunningService implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * Unlike {@link Files#walk}, this tolerates a file that the running service deletes meanwhile.
+   */
+  private static Stream<Path> logsIn(File folder) {
+    return Stream.ofNullable(folder.listFiles())
+        .flatMap(Stream::of)
+        .flatMap(file -> file.getName().endsWith(".log") ? Stream.of(file.toPath()) : logsIn(file));
   }
 }

@@ -91,6 +91,17 @@ public record PublicMeetings(
     return read(current, status(current, meeting).orElseThrow(), place, now);
   }
 
+  /** Whether a public paper has yet to be scanned for viruses. It cannot be searched until then. */
+  public boolean awaitsScan(String body, String meeting) {
+    return BusinessAgenda.of(bodyFile(body)).at(meeting).stream()
+        .filter(PublicMeetings::isPublic)
+        .flatMap(item -> item.papers().stream())
+        .flatMap(
+            paper ->
+                tx.repository(FileRepository.class).find(partnership, file(paper).id()).stream())
+        .anyMatch(row -> row.key().isPresent() && row.scan() == FileRow.Scan.WAITS);
+  }
+
   /** Returns the id in a meeting's public address, which does not reveal the meeting's own. */
   static String idOf(String meeting) {
     return Ids.of(Instant.EPOCH, ("public meeting " + meeting).getBytes(StandardCharsets.UTF_8));

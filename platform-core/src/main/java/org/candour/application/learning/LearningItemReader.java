@@ -109,7 +109,7 @@ record LearningItemReader(RequestContext request) {
       items.add(
           item(
               finding,
-              isShared(row, assessment, finding),
+              isShared(row, assessment, visible, finding),
               source.apply(finding.review()),
               responses(plan, finding.filed().addressedBy()),
               actions(plan, finding.filed().addressedBy())));
@@ -140,9 +140,13 @@ record LearningItemReader(RequestContext request) {
    * A case's readers see that a finding is withheld. A matter's do not, because it may match a case
    * that is closed to them.
    */
-  private boolean isShared(CaseRow row, Assessment assessment, ReviewFinding finding) {
+  private boolean isShared(
+      CaseRow row, Assessment assessment, List<JournalEntry> visible, ReviewFinding finding) {
     return finding.filed().shared()
         && (assessment.matter().isPresent()
+            || !new SharedTexts(request, Optional.of(row), visible).withholds(finding)
+            // The reader may not see the confirmation.
+
             || !new SharedTexts(
                     request,
                     Optional.of(row),

@@ -119,6 +119,7 @@ public record MeetingPublisher(
                     command.reason().isBlank()
                         ? Map.of()
                         : Map.of(BusinessEvent.REASON, new Value.Text(command.reason()))));
+    requireEveryPaperRead(context.request(), texts);
     search.unlessLookedAt(command.lookedAtUnchecked()).ifPresent(MeetingPublisher::refuse);
     context
         .tx()
@@ -135,6 +136,7 @@ public record MeetingPublisher(
   private void publish(CommandContext context, Map<String, InspectedText> texts) {
     MeetingPublication before = publication(context.request(), texts);
     new BodyJournal(context, body).add(meeting, new BusinessEvent.MeetingPublished(meeting, true));
+    requireEveryPaperRead(context.request(), texts);
     if (before.awaits(user.person())) {
       if (before.outdated()) {
         refuse(
@@ -149,6 +151,20 @@ public record MeetingPublisher(
               .withRemedy("Remove them, or send the meeting to a second person with a reason."));
     } else {
       before.search().requireCoveredBy(0);
+    }
+  }
+
+  private void requireEveryPaperRead(RequestContext request, Map<String, InspectedText> texts) {
+    PublicMeetings meetings = meetings(request);
+    if (meetings.awaitsScan(body, meeting)
+        || !meetings.preview(body, meeting).files().stream()
+            .map(ReleaseRow.PublicFile::id)
+            .allMatch(texts::containsKey)) {
+      refuse(
+          Reason.integrity(
+                  "meeting",
+                  "A paper has only just been added, or is still being scanned for viruses.")
+              .withRemedy("Try again in a few minutes."));
     }
   }
 

@@ -223,7 +223,7 @@ public record EventTraits(Audience audience, Reach reach, Wording wording) {
     row(PublicationEvent.ReleaseConfirmed.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(PublicationEvent.ReleaseKept.class, REVIEW, NO_TEXT, MAY_QUOTE);
     row(PublicationEvent.ReleasePrepared.class, REVIEW, RELEASED, MAY_QUOTE);
-    row(PublicationEvent.ReleasePublished.class, REVIEW, RELEASED, MAY_QUOTE);
+    row(PublicationEvent.ReleasePublished.class, REVIEW, SHARED, MAY_QUOTE);
     row(PublicationEvent.ReleaseReturned.class, REVIEW, RELEASED, MAY_QUOTE);
     row(PublicationEvent.ReleaseSubmitted.class, REVIEW, RELEASED, MAY_QUOTE);
     row(PublicationEvent.ReleaseWithdrawn.class, REVIEW, RELEASED, MAY_QUOTE);

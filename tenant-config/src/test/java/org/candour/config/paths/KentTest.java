@@ -113,7 +113,13 @@ class KentTest {
                     java.util.Optional.of("death-forms"),
                     Map.of("died", no(), "good-enough", yes())));
     assertTrue(refused.contains("KE-L-04"), refused);
-    path.does(path.returned("agency-summaries", "hospitals", "summary"));
+    path.does(
+        new StepDone(
+            CaseDriver.REVIEW,
+            "agency-summaries",
+            Optional.of("hospitals"),
+            Optional.of("summary"),
+            Map.of("basic-facts", text("Seen twice."))));
   }
 
   @Test
