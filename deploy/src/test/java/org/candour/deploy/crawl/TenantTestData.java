@@ -296,6 +296,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     all.put("knownAt", TestClock.now().toString());
     all.put("mode", "remote");
     all.put("reason", "A few words.");
+    all.put("matchReason", "Another person.");
+    all.put("/erasure:entry", ""); // lists everything
     for (String day : new String[] {"startsAt", "on", "until", "happened"}) {
       all.put(day, "2026-11-16");
     }

@@ -32,6 +32,7 @@ import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.similarities.BM25Similarity;
 import org.apache.lucene.store.ByteBuffersDirectory;
+import org.candour.domain.criteria.Value;
 
 /**
  * Ranks texts by the words that they share with another, with English stemming and BM25.
@@ -63,7 +64,7 @@ public final class SimilarWording {
     try {
       try (IndexWriter writer = new IndexWriter(memory, config)) {
         for (String text : texts) {
-          writer.addDocument(List.of(new TextField(FIELD, text, Field.Store.NO)));
+          writer.addDocument(List.of(new TextField(FIELD, withoutErasures(text), Field.Store.NO)));
         }
       }
       searcher = new IndexSearcher(DirectoryReader.open(memory));
@@ -118,8 +119,13 @@ public final class SimilarWording {
     return words.values().stream().map(forms -> forms.get(0)).toList();
   }
 
+  private static String withoutErasures(String text) {
+    return text.replace(Value.Erased.MARKER, " ");
+  }
+
   /** Returns each stem with the words that have it. */
-  private static Map<String, List<String>> words(String text) {
+  private static Map<String, List<String>> words(String original) {
+    String text = withoutErasures(original);
     Map<String, List<String>> words = new LinkedHashMap<>();
     try (TokenStream tokens = ENGLISH.tokenStream(FIELD, text)) {
       CharTermAttribute stem = tokens.addAttribute(CharTermAttribute.class);

@@ -32,6 +32,14 @@ class SimilarWordingTest {
   }
 
   @Test
+  void the_marker_of_an_erasure_is_not_shared_wording() {
+    SimilarWording redacted = new SimilarWording(List.of("[erased by the business unit] fell."));
+    assertThat(redacted.rank("business unit")).isEmpty();
+    assertThat(redacted.sharedWords("[erased by the business unit] fell ill", 0))
+        .containsExactly("fell");
+  }
+
+  @Test
   void takes_a_query_of_any_length() {
     assertThat(
             search.rank(

@@ -32,8 +32,12 @@ public abstract class AbstractStoredDataController {
 
   @GET
   public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return form(security).show(done);
+      @QueryParam("done") @Nullable String done,
+      @QueryParam("entry") @Nullable String entry,
+      @Context SecurityContext security) {
+    return entry != null && entry.matches("\\d{1,9}")
+        ? form(security).showEntry(Long.parseLong(entry))
+        : form(security).show(done);
   }
 
   @POST

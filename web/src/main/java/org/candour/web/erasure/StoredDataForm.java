@@ -55,7 +55,7 @@ public record StoredDataForm(
     return choose(OK, load(), FormData.empty(), List.of(), FlashMessage.textFor(done));
   }
 
-  /** The form for one journal entry whose answers the caller cannot read. */
+  /** The form for one journal entry. */
   Response showEntry(long place) {
     StoredData all = load();
     List<StoredData.Item> items =

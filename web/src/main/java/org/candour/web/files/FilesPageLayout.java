@@ -66,7 +66,7 @@ record FilesPageLayout(
   /** Returns the URL for erasing the file that an entry attached. */
   String eraseUrl(long place) {
     if (address.endsWith(PAPERS)) {
-      return parentUrl.replaceFirst("/business/[^/]+$", "/erasure");
+      return parentUrl.replaceFirst("/business/[^/]+$", "/erasure?entry=" + place);
     }
     return heads.isEmpty()
         ? address + Urls.of("erase", Long.toString(place))
