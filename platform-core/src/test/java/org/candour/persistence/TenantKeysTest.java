@@ -48,18 +48,18 @@ class TenantKeysTest {
    */
   private static final Map<String, String> NAMES_WITHOUT_REFERENCE =
       Map.ofEntries(
-          Map.entry("sign_in_session.person", "somebody signs in before any partnership is known"),
+          Map.entry("sign_in_session.person", "sign-in precedes the choice of a partnership"),
           Map.entry(
-              "journal_entry.person", "who acted stays in the record, whoever is known today"),
+              "journal_entry.person", "the audit trail keeps its authors after they have left"),
           Map.entry(
-              "reply.person", "whoever the sign-in named asks, also somebody who holds nothing"),
+              "reply.person", "any signed-in user can send a request, even one without a role"),
           Map.entry("refusal.person", "the same"),
           Map.entry("reading.person", "the same"),
           Map.entry(
-              "sandbox_part.person", "whoever tries things is known in their partnership alone"),
+              "sandbox_part.person", "a sandbox user is registered only in the real partnership"),
           Map.entry(
               "case_action.person", "empty where the agency says who; it follows from the record"),
-          Map.entry("closing.person", "whoever runs the service is known in no partnership"),
+          Map.entry("closing.person", "service operators do not belong to any partnership"),
           Map.entry(
               "refusal.subject",
               "as it was asked for, which need not exist; nothing is looked up by it"),

@@ -204,7 +204,7 @@ public sealed interface Value {
   /** A value that has been lawfully erased. */
   @Stored("erased")
   record Erased() implements Value {
-    /** What stands in a text in place of words that were erased. */
+    /** The placeholder for erased words. */
     public static final String MARKER = "[erased by the business unit]";
 
     @Override
