@@ -123,7 +123,8 @@ final class DraftingCase {
                 new Actor(new PersonId(person), person),
                 EntryBasis.ACT,
                 Optional.empty(),
-                olderClient ? Strictness.LENIENT : Strictness.FULL));
+                olderClient ? Strictness.LENIENT : Strictness.FULL,
+                false));
     if (ruling instanceof Ruling.Refused refused) {
       return refused.reasons().stream().map(Reason::says).toList();
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.candour.application.journal.RollingUpgrade;
 import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.Store;
 import org.candour.deploy.jobs.StartupMarkerServlet;
@@ -29,8 +30,6 @@ import org.jspecify.annotations.Nullable;
 public class DatabaseReadinessCheck implements HealthCheck {
   /** Short, because health probes have short timeouts of their own. */
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
-
-  private static final String LEASE = "ready";
 
   private final String node = UUID.randomUUID().toString();
 
@@ -59,11 +58,13 @@ public class DatabaseReadinessCheck implements HealthCheck {
   }
 
   /**
-   * Attempts a lease purely as a write test. The result is ignored, because another node may hold
-   * it.
+   * Attempts a lease as a write test, and to show which release is serving. The result is ignored,
+   * because another node may hold it.
    */
   private void write() {
     store.inTransactionWithRetry(
-        tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, node, Duration.ofMillis(1)));
+        tx ->
+            tx.repository(LeaseRepository.class)
+                .tryLease(RollingUpgrade.READINESS_LEASE, node, Duration.ofMillis(1)));
   }
 }

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,8 +37,10 @@ import org.candour.application.erasure.StoredData;
 import org.candour.application.files.AttachmentTarget;
 import org.candour.application.files.IncomingFile;
 import org.candour.application.journal.Redactor;
+import org.candour.application.journal.RollingUpgrade;
 import org.candour.application.learning.LearningItem;
 import org.candour.application.store.Ids;
+import org.candour.application.store.LeaseRepository;
 import org.candour.application.store.StoredValue;
 import org.candour.application.store.disclosure.DisclosureRepository;
 import org.candour.domain.body.Agency;
@@ -91,6 +94,30 @@ class SharedTextTest {
   @AfterAll
   static void close() {
     fixture.close();
+  }
+
+  @Test
+  void is_not_confirmed_while_a_node_of_the_previous_release_is_serving() {
+    String reference = refer("Linnet Thackeray");
+    previousReleaseWasProbed(Duration.ZERO);
+    try {
+      assertThat(refusal(finding(reference, "Thackeray was not seen.", false, CONFIRMED)))
+          .contains("being upgraded");
+      done(finding(reference, "The child was not seen.", false, NOW));
+    } finally {
+      previousReleaseWasProbed(Duration.ofMinutes(2));
+    }
+    done(finding(reference, "Thackeray was not seen.", false, CONFIRMED));
+  }
+
+  private static void previousReleaseWasProbed(Duration ago) {
+    fixture
+        .installation
+        .store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(LeaseRepository.class)
+                    .tryLease(RollingUpgrade.PREVIOUS_READINESS_LEASE, "old", ago.negated()));
   }
 
   @Test

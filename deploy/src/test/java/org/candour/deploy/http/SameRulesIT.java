@@ -60,6 +60,22 @@ class SameRulesIT extends AbstractHttpTestCase {
   }
 
   @Test
+  void a_past_event_without_its_date_is_refused_or_flagged() {
+    RawHttpUser unit = businessUnit();
+    String record = child(unit, "Ansel Marlowe");
+    Function<String, RawHttpResponse> undated =
+        entry(
+            unit,
+            record,
+            "{'do': 'name-agencies', 'review': 'review-1', 'agencies': ['mkcc'], 'basis': 'report'}");
+
+    assertThat(undated.apply(CURRENT).body()).contains("A past event needs");
+    assertThat(undated.apply(RELEASED).status()).isEqualTo(200);
+    assertThat(unit.api("GET", record + "/entries", "").body())
+        .contains("without the date on which it happened");
+  }
+
+  @Test
   void a_page_offers_to_send_matched_words_again_with_a_reason() {
     RawHttpUser unit = businessUnit();
     String url = page(child(unit, "Perrin Oakhollow")) + "/actions/add";
@@ -135,7 +151,7 @@ class SameRulesIT extends AbstractHttpTestCase {
                 school.post(
                     page(record) + "/reviews/review-1/steps/agency-summaries/return/org-1",
                     "do",
-                    "send-incomplete",
+                    "send",
                     "option",
                     "summary"),
             entry(
@@ -167,6 +183,17 @@ class SameRulesIT extends AbstractHttpTestCase {
                 unit,
                 record,
                 "{'do': 'agree-actions', 'review': 'review-1', 'recommends': 'Visit Wren.'}")),
+        new Refusal(
+            "Enter the recommendation",
+            Binds.CURRENT_VERSION,
+            () ->
+                unit.post(page(record) + "/actions/add", "from", "review-1", "how", "By training."),
+            entry(
+                unit,
+                record,
+                "{'do': 'agree-actions', 'review': 'review-1', 'how': 'By training.', 'actions': [{'what': 'Train.', 'measure': 'Audit.', 'agency': 'mkcc', 'by': '"
+                    + TestClock.today().plusDays(30)
+                    + "'}]}")),
         new Refusal(
             "different from the current one",
             Binds.CURRENT_VERSION,

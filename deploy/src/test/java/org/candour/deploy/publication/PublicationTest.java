@@ -22,6 +22,7 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.PublicationCommand;
 import org.candour.application.command.RetentionCommand;
 import org.candour.application.command.ReviewCommand;
+import org.candour.application.disclosure.ReferredText;
 import org.candour.application.figures.FullReviews;
 import org.candour.application.identifiers.CaseIdentifiers;
 import org.candour.application.identifiers.IdentifierMatch;
@@ -64,6 +65,18 @@ class PublicationTest {
   @AfterAll
   static void stop() {
     installation.close();
+  }
+
+  @Test
+  void a_name_in_a_report_that_a_board_receives_goes_to_the_business_unit() {
+    PublishingCase withBoard = PublishingCase.withBoard(installation);
+    withBoard.signedOff("Nia Alder was seven.", "whole");
+    review.signedOff("Nia Alder was seven.", "whole");
+
+    assertThat(withBoard.casework.referredTexts().list(withBoard.who("mo")).orElseThrow())
+        .extracting(ReferredText::matched)
+        .containsExactly(withBoard.reference);
+    assertThat(review.casework.referredTexts().list(review.who("mo")).orElseThrow()).isEmpty();
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
@@ -87,15 +88,50 @@ public final class PublishingCase {
 
   /** Opens the case, in a partnership whose id ends as given. */
   public PublishingCase(InstallationFixture installation, String suffix) {
-    this(installation, suffix, false);
+    this(installation, suffix, UnaryOperator.identity());
   }
 
   /** Opens a matter with the same steps in place of the case. */
   public static PublishingCase matter(InstallationFixture installation) {
-    return new PublishingCase(installation, "", true);
+    return new PublishingCase(
+        installation,
+        "",
+        policy ->
+            policy
+                .replace(
+                    "    referral:",
+                    "    matter: yes\n    reference prefix: ANNUAL\n    register: Annual reports\n    referral:")
+                .replace("      facts: [child-name, born]\n", ""));
   }
 
-  private PublishingCase(InstallationFixture installation, String suffix, boolean matter) {
+  /** Opens a case whose report goes to a board once it is signed off. */
+  public static PublishingCase withBoard(InstallationFixture installation) {
+    return new PublishingCase(
+        installation,
+        "",
+        policy ->
+            policy
+                + """
+              receive:
+                decision: Report received
+                who: board
+                after: [sign]
+                rule: NS-G-01
+                options: { noted: Noted, queried: Queried }
+                if they disagree: not set
+        bodies:
+          board:
+            name: Board
+            rule: NS-G-01
+            seats: { council: { name: Council, agency: council } }
+            quorum: not set
+            chair: not set
+            decides by: not set
+        """);
+  }
+
+  private PublishingCase(
+      InstallationFixture installation, String suffix, UnaryOperator<String> policyChange) {
     partnership = new PartnershipId("north-" + PARTNERSHIPS.incrementAndGet() + suffix);
     store = installation.store();
     InstantSource clock = () -> now;
@@ -107,16 +143,8 @@ public final class PublishingCase {
     publications = new PublicationService(store, cache, clock, storage);
     publicPage = new PublicPageService(store, cache, clock, storage);
     maintenance = new FileMaintenanceService(store, storage, clock);
-    ByteString text =
-        matter
-            ? ByteString.utf8(
-                policy()
-                    .utf8()
-                    .replace(
-                        "    referral:",
-                        "    matter: yes\n    reference prefix: ANNUAL\n    register: Annual reports\n    referral:")
-                    .replace("      facts: [child-name, born]\n", ""))
-            : policy();
+    ByteString text = ByteString.utf8(policyChange.apply(policy().utf8()));
+    boolean matter = text.utf8().contains("matter: yes");
     store.inTransactionWithRetry(
         tx -> {
           TenantProvisioner.open(

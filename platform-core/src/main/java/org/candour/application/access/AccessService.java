@@ -7,12 +7,12 @@ import org.candour.application.command.AccessCommand;
 import org.candour.application.command.AccessRequestCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.rule.Reason;
 

@@ -12,19 +12,19 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AuditCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.AuditEvent;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.AuditQuestion;
 import org.candour.domain.pathway.AuditRules;
 import org.candour.domain.rule.Reason;
+import org.candour.domain.time.AtInstant;
 import org.candour.domain.time.OnDate;
 import org.candour.engine.audit.Audit;
 import org.candour.engine.audit.AuditAnswer;
@@ -188,11 +188,10 @@ record AuditCommandHandler(
               Optional.empty(),
               Map.of()));
     }
-    CommandOptions options =
-        context
-            .terms()
-            .withNamesChecked(namesChecked)
-            .forFollowUp(context.caller().inBusinessUnit() ? EntryBasis.REPORT : EntryBasis.ACT);
+    CommandOptions options = context.terms().withNamesChecked(namesChecked).forFollowUp();
+    if (context.caller().inBusinessUnit()) {
+      options = options.reportedAt(new AtInstant(context.now()));
+    }
     new CaseCommandHandler(new CommandContext(context.request(), options))
         .append(opened.row(), opened.journal(), events);
   }

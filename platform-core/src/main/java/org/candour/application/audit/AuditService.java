@@ -5,12 +5,12 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.AuditCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.ReadKind;
 import org.candour.document.xlsx.SpreadsheetDownload;
 

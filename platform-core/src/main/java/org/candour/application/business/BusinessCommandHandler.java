@@ -11,11 +11,11 @@ import org.candour.application.cases.CaseCommandHandler;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.BusinessCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.matters.MeetingActionsMatter;
 import org.candour.application.meetings.BodyJournal;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.domain.criteria.Value;
@@ -33,7 +33,6 @@ import org.candour.domain.journal.BusinessEvent.QuestionAnswered;
 import org.candour.domain.journal.BusinessEvent.QuestionReceived;
 import org.candour.domain.journal.BusinessEvent.StreamLinked;
 import org.candour.domain.journal.CorrectionEvent.Corrected;
-import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.JournalSubject;
@@ -147,7 +146,7 @@ record BusinessCommandHandler(
               Optional.of(view.meeting().body()),
               details(item.details().title(), close.note(), ""));
       new BodyJournal(
-              new CommandContext(context.request(), context.terms().forFollowUp(EntryBasis.ACT)),
+              new CommandContext(context.request(), context.terms().forFollowUp()),
               close.to().orElseThrow())
           .add("", referral);
     }

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.command.ActionCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
-import org.candour.application.request.RollbackException;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ActionPlanEvent;
 import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
@@ -20,7 +20,6 @@ import org.candour.domain.journal.ActionPlanEvent.ActionsReminded;
 import org.candour.domain.journal.ActionPlanEvent.Recommended;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.rule.Reason;
-import org.candour.engine.validation.Strictness;
 
 /** Maps recommendation and action commands to case events. */
 record ActionEventMapper(CommandContext context, PartnershipData.Journal journal) {
@@ -91,12 +90,6 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
   }
 
   private List<JournalEvent> agreed(ActionCommand.AgreeActions agreeActions) {
-    if (agreeActions.how().isPresent()
-        && agreeActions.recommends().isEmpty()
-        && context.terms().strictness() == Strictness.FULL) {
-      throw new RollbackException(
-          new Outcome.Refused<>(List.of(Reason.input("recommends", "Enter the recommendation."))));
-    }
     List<JournalEvent> all = new ArrayList<>();
     Optional<String> recommendation =
         agreeActions
@@ -121,6 +114,9 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
       agreed.person().ifPresent(context::requireKnownPerson);
       Map<String, Value> answers = new HashMap<>(text(ActionAgreed.TEXT, agreed.what()));
       agreed.measure().ifPresent(measure -> answers.putAll(text(ActionAgreed.MEASURE, measure)));
+      if (agreeActions.recommends().isEmpty()) {
+        answers.putAll(parts);
+      }
       agreed.type().ifPresent(type -> answers.put(ActionAgreed.TYPE, new Value.Choice(type)));
       all.add(
           new ActionAgreed(
@@ -136,7 +132,10 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
     if (all.isEmpty()) {
       throw new RollbackException(
           new Outcome.Refused<>(
-              List.of(Reason.input("actions", "Enter a recommendation or an action."))));
+              List.of(
+                  parts.isEmpty()
+                      ? Reason.input("actions", "Enter a recommendation or an action.")
+                      : Reason.input("recommends", "Enter the recommendation."))));
     }
     return all;
   }

@@ -17,20 +17,22 @@ import org.candour.application.command.Outcome;
 import org.candour.application.command.ProgressCommand;
 import org.candour.application.command.ReferralCommand;
 import org.candour.application.command.ReviewCommand;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.ScrutinyCommand;
 import org.candour.application.disclosure.DisclosureGate;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseAccessProjection;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.Ids;
 import org.candour.application.store.matters.MatterRepository;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.domain.pathway.MatterType;
 import org.candour.domain.pathway.ReviewType;
@@ -39,6 +41,7 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.Assessment;
 import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.Authority;
 import org.candour.engine.validation.Proposal;
 import org.candour.engine.validation.Ruling;
 import org.candour.proof.ByteString;
@@ -248,7 +251,29 @@ public record CaseCommandHandler(CommandContext context) {
         return together.get();
       }
     }
+    if (event instanceof CorrectionEvent.Corrected correction
+        && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)) {
+      keepReadReturn(find(row.reference()), correction.place());
+    }
     return append(row, journal, what);
+  }
+
+  /**
+   * An agency cannot withdraw a return that has been read. The business unit can, if it is in the
+   * wrong case.
+   */
+  private void keepReadReturn(RequestContext.OpenedCase opened, long place) {
+    for (JournalEntry entry : opened.journal().entries()) {
+      if (entry.place() == place
+          && entry.what() instanceof ProgressEvent.StepDone sent
+          && sent.agency().isPresent()
+          && !context.caller().inBusinessUnit()
+          && Authority.at(context.now(), context.data().history(), opened.caseFile().appointments())
+              .represents(context.person(), sent.agency().get())) {
+        new ReturnReadCheck(context.request(), opened, sent.review())
+            .requireUnread(entry, sent.agency().get());
+      }
+    }
   }
 
   private List<JournalEvent> toEvents(

@@ -8,6 +8,7 @@ import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReferralCommand;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
@@ -15,7 +16,6 @@ import org.candour.application.request.LoadedCase;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.ReadKind;
 

@@ -2,9 +2,9 @@ package org.candour.application.cases;
 
 import java.util.List;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.LoadedCase;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.CaseRow;
 import org.candour.application.store.matters.MatterRepository;
 import org.candour.domain.journal.CorrectionEvent;

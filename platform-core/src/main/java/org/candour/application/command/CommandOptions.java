@@ -79,10 +79,21 @@ public record CommandOptions(
         : this;
   }
 
-  /** Returns the options for a further entry that the same command makes now. */
-  public CommandOptions forFollowUp(EntryBasis other) {
+  /** Whether a released client reports a past event without its date. */
+  public boolean isUndated() {
+    return basis == EntryBasis.REPORT && happened.isEmpty() && strictness != Strictness.FULL;
+  }
+
+  /** Returns a copy that records the event on behalf of whoever did it, at this time. */
+  public CommandOptions reportedAt(EventTime time) {
     return new CommandOptions(
-        other,
+        EntryBasis.REPORT, Optional.of(time), why, seen, key, strictness, matchReason);
+  }
+
+  /** Returns the options for a further act that the same command makes now. */
+  public CommandOptions forFollowUp() {
+    return new CommandOptions(
+        EntryBasis.ACT,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

@@ -33,6 +33,9 @@ public final class WordIndex {
 
   private final Map<String, List<Integer>> occurrences = new HashMap<>();
 
+  /** By a word and the next word's first letter, so that "Ali Khan" is not tried at every "a". */
+  private final Map<String, List<Integer>> continuations = new HashMap<>();
+
   public WordIndex(String text) {
     int position = 0;
     boolean attached = false;
@@ -48,6 +51,18 @@ public final class WordIndex {
       } else {
         attached &= isApostrophe(character) || Character.getType(character) == Character.FORMAT;
         position += Character.charCount(character);
+      }
+    }
+    indexContinuations();
+  }
+
+  private void indexContinuations() {
+    char following = ' ';
+    for (int index = words.size() - 1; index >= 0; index--) {
+      String plain = words.get(index).plain();
+      if (!plain.isEmpty()) {
+        continuations.computeIfAbsent(plain + following, start -> new ArrayList<>()).add(index);
+        following = plain.charAt(0);
       }
     }
   }
@@ -108,7 +123,11 @@ public final class WordIndex {
     List<Span> spans = new ArrayList<>();
     String plural = key + "s";
     for (int length = 1; length <= plural.length(); length++) {
-      for (int first : occurrences.getOrDefault(plural.substring(0, length), List.of())) {
+      List<Integer> candidates =
+          length < key.length()
+              ? continuations.getOrDefault(key.substring(0, length + 1), List.of())
+              : occurrences.getOrDefault(plural.substring(0, length), List.of());
+      for (int first : candidates) {
         int last = lastWordOfMatch(key, first, acrossSpaces);
         if (last >= 0 && !isNegation(last + 1)) {
           spans.add(new Span(words.get(first).start(), words.get(last).end()));

@@ -75,6 +75,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
     ByteString previous = head;
     List<StoredEntry> chained = new ArrayList<>();
     for (JournalEntry entry : entries) {
+      RollingUpgrade.requireReadable(entry.what(), tx);
       StoredEntry stored = stored(id, splitter.split(entry, id, now), previous);
       chained.add(stored);
       previous = stored.hash();

@@ -15,12 +15,12 @@ import org.candour.application.cases.CaseView;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.LearningCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.mail.MailEnqueuer;
 import org.candour.application.mail.SurveyLinkIssuer;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.Ids;
 import org.candour.application.store.admin.SandboxId;
 import org.candour.application.store.learning.SurveyRepository;
@@ -314,16 +314,7 @@ record LearningCommandHandler(
       throw new RollbackException(new Outcome.Refused<>(step.waitsFor()));
     }
     return step.state() == StepStatus.State.OPEN
-        ? new CommandContext(
-            context.request(),
-            new CommandOptions(
-                EntryBasis.REPORT,
-                options.happened(),
-                options.why(),
-                options.seen(),
-                options.key(),
-                options.strictness(),
-                options.matchReason()))
+        ? new CommandContext(context.request(), options.reportedAt(context.happened()))
         : context;
   }
 

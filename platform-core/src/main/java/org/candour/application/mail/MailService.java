@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.MailCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.TenantUser;
 import org.candour.application.request.Clocks;
 import org.candour.application.request.CommandContext;
@@ -14,7 +15,6 @@ import org.candour.application.request.CommandRunner;
 import org.candour.application.request.PartnershipData;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 

@@ -7,6 +7,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.ImportOrganisations;
 import org.candour.application.command.ImportOrganisations.Item;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.TenantUser;
 import org.candour.application.crypto.IssuedInvitationLink;
 import org.candour.application.imports.ImportChoices;
@@ -18,7 +19,6 @@ import org.candour.application.people.ContactEnroller;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
-import org.candour.application.request.RollbackException;
 import org.candour.document.table.TableFile;
 
 /** Imports organisations and their contacts into the directory, in one transaction. */

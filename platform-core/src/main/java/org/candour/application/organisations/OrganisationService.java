@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.OrganisationCommand;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.TenantUser;
 import org.candour.application.imports.TableImport;
 import org.candour.application.people.ContactEnroller;
@@ -13,7 +14,6 @@ import org.candour.application.request.CommandContext;
 import org.candour.application.request.CommandRunner;
 import org.candour.application.request.QueryRunner;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 
 /** Commands and queries on a partnership's directory of named organisations. */
 public record OrganisationService(CommandRunner runner, QueryRunner queries) {

@@ -116,7 +116,7 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
       IncomingFile file =
           new IncomingFile(
               ready.get().paper().fileName() + ".pdf", new ByteArrayInputStream(pdf.toByteArray()));
-      outcome = attachments.attach(user, target, file, options.forFollowUp(EntryBasis.ACT));
+      outcome = attachments.attach(user, target, file, options.forFollowUp());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReportCommand;
-import org.candour.application.request.RollbackException;
+import org.candour.application.command.RollbackException;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReportEvent;

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.journal.JournalWriter;
 import org.candour.application.store.Store;
 import org.candour.domain.body.Actor;
@@ -84,7 +85,8 @@ public record CommandContext(RequestContext request, CommandOptions terms, FileT
         actor,
         terms.basis(),
         terms.why(),
-        terms.strictness());
+        terms.strictness(),
+        terms.isUndated());
   }
 
   /**

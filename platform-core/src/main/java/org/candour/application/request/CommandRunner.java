@@ -14,6 +14,7 @@ import org.candour.application.command.AgendaCommand;
 import org.candour.application.command.Command;
 import org.candour.application.command.CommandOptions;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.command.TenantUser;
 import org.candour.application.journal.JournalFormat;
 import org.candour.application.store.CaseRow;

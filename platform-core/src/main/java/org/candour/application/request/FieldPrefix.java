@@ -2,6 +2,7 @@ package org.candour.application.request;
 
 import java.util.function.Supplier;
 import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.domain.rule.Reason;
 
 /** Attributes a refusal to one part of a command that has several parts with like-named fields. */

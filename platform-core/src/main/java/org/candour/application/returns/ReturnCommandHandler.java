@@ -6,12 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.ReturnReadCheck;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReturnCommand;
+import org.candour.application.command.RollbackException;
 import org.candour.application.journal.JournalFormat;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.application.store.returns.DraftAnswerRow;
 import org.candour.application.store.returns.DraftReturnRepository;
 import org.candour.domain.criteria.Value;
@@ -21,7 +22,6 @@ import org.candour.domain.journal.CorrectionEvent.Corrected;
 import org.candour.domain.journal.ProgressEvent.StepDone;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.rule.Reason;
-import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.proof.ByteString;
@@ -202,18 +202,7 @@ record ReturnCommandHandler(
                         Reason.integrity("step", "There is no return to withdraw.")
                             .withRemedy("Reload the page. A colleague may have withdrawn it.")));
     new ReturnReadCheck(context.request(), opened, at.review())
-        .firstReadSince(sent.entry().metadata().recorded(), at.agency())
-        .ifPresent(
-            read -> {
-              throw refused(
-                  Reason.integrity(
-                          "step",
-                          "You cannot withdraw the return, because the decision-makers read it on "
-                              + LondonTime.format(read)
-                              + ".")
-                      .withRemedy(
-                          "Correct it in the case history instead. Its readers will see the correction."));
-            });
+        .requireUnread(sent.entry(), at.agency());
     new CaseCommandHandler(context)
         .append(
             opened.row(),

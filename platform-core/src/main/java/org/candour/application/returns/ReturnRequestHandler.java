@@ -15,6 +15,7 @@ import org.candour.application.command.CommandOptions;
 import org.candour.application.command.NewContact;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ReturnRequestCommand;
+import org.candour.application.command.RollbackException;
 import org.candour.application.organisations.OrganisationService;
 import org.candour.application.organisations.OrganisationWriter;
 import org.candour.application.people.ContactEnroller;
@@ -22,7 +23,6 @@ import org.candour.application.people.EnrolledContact;
 import org.candour.application.request.CommandContext;
 import org.candour.application.request.FieldPrefix;
 import org.candour.application.request.RequestContext;
-import org.candour.application.request.RollbackException;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.AccessEvent;
@@ -33,6 +33,7 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
 import org.candour.engine.Engine;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
@@ -264,7 +265,7 @@ final class ReturnRequestHandler {
       CommandOptions options =
           new CommandOptions(
               basis,
-              Optional.empty(),
+              Optional.of(new AtInstant(context.now())),
               why,
               Optional.empty(),
               Optional.empty(),
@@ -277,7 +278,7 @@ final class ReturnRequestHandler {
 
   /** Returns the context without the reason, which concerns the case and must stay in it. */
   private CommandContext plain() {
-    return new CommandContext(context.request(), context.terms().forFollowUp(EntryBasis.ACT));
+    return new CommandContext(context.request(), context.terms().forFollowUp());
   }
 
   private RequestContext.OpenedCase open() {

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.ReturnReadCheck;
 import org.candour.application.journal.JournalFormat;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.returns.DraftAnswerRow;

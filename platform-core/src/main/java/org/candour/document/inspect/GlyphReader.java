@@ -6,9 +6,9 @@ import java.awt.geom.Point2D;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.text.Normalizer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pdfbox.contentstream.operator.Operator;
@@ -33,6 +33,8 @@ final class GlyphReader extends PDFTextStripper {
 
   private static final double RAISED = 0.15;
   private static final double NEW_LINE = 0.7;
+
+  private static final Pattern NOT_LETTERS = Pattern.compile("\\P{L}+");
 
   private final StringBuilder drawn = new StringBuilder();
   private final Set<COSStream> forms;
@@ -60,7 +62,8 @@ final class GlyphReader extends PDFTextStripper {
   }
 
   private static Stream<String> wordsOf(String text) {
-    return Arrays.stream(Normalizer.normalize(text, Normalizer.Form.NFKC).split("\\P{L}+", -1))
+    return NOT_LETTERS
+        .splitAsStream(Normalizer.normalize(text, Normalizer.Form.NFKC))
         .filter(word -> !word.isEmpty());
   }
 

@@ -136,6 +136,11 @@ public record ActionValidator(
   private void validateAgreed(ActionAgreed actionAgreed) {
     validateOrigin(actionAgreed.review(), actionAgreed.step());
     requireText(actionAgreed, ActionAgreed.TEXT, "Enter the action to be taken.");
+    if (hasText(actionAgreed, ActionPlanEvent.Recommended.HOW)) {
+      result.addStrictRefusal(
+          Reason.input("recommends", "Enter the recommendation."),
+          "Recorded with how practice should change, but without the recommendation.");
+    }
     if (actionAgreed
         .recommendation()
         .filter(id -> now.plan().recommendation(id).isEmpty())

@@ -18,6 +18,7 @@ import org.candour.domain.time.EventTime;
  * @param now the time of the request
  * @param why the reason given for overriding a rule that requires one
  * @param strictness which requirements refuse it
+ * @param undated whether a released client reported a past event without its date
  */
 public record Proposal(
     List<JournalEvent> what,
@@ -26,7 +27,8 @@ public record Proposal(
     Actor by,
     EntryBasis basis,
     Optional<String> why,
-    Strictness strictness) {
+    Strictness strictness,
+    boolean undated) {
   public Proposal {
     what = List.copyOf(what);
   }
@@ -39,7 +41,7 @@ public record Proposal(
       Actor by,
       EntryBasis basis,
       Optional<String> why) {
-    this(what, happened, now, by, basis, why, Strictness.FULL);
+    this(what, happened, now, by, basis, why, Strictness.FULL, false);
   }
 
   /**
@@ -52,7 +54,7 @@ public record Proposal(
     }
     Instant recorded = journal.get(journal.size() - 1).metadata().recorded();
     EventTime then = happened.equals(new AtInstant(now)) ? new AtInstant(recorded) : happened;
-    return new Proposal(what, then, recorded, by, basis, why, strictness);
+    return new Proposal(what, then, recorded, by, basis, why, strictness, undated);
   }
 
   /** Whether a missing document or newly required answer is flagged instead of refused. */

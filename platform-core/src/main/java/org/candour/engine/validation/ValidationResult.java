@@ -35,6 +35,13 @@ public final class ValidationResult {
   public ValidationResult(Proposal proposal) {
     this.strictness = proposal.strictness();
     this.basis = proposal.basis();
+    if (proposal.undated()) {
+      marks.add(
+          new EntryFlag(
+              EntryFlag.Kind.NOTE,
+              Optional.empty(),
+              "Recorded without the date on which it happened."));
+    }
   }
 
   /** A violation, with the text of its flag. Flags stay in the journal permanently. */

@@ -22,6 +22,7 @@ import org.candour.application.command.AccessCommand;
 import org.candour.application.command.AgencyCommand;
 import org.candour.application.command.CaseCommand;
 import org.candour.application.command.CommandOptions;
+import org.candour.application.command.CorrectionCommand;
 import org.candour.application.command.ErasureCommand;
 import org.candour.application.command.Outcome;
 import org.candour.application.command.ProgressCommand;
@@ -43,6 +44,7 @@ import org.candour.application.request.ReferenceDataCache;
 import org.candour.application.retention.RetainedRecordId;
 import org.candour.application.store.ReadKind;
 import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.StepDeadline;
@@ -228,6 +230,23 @@ class ReturnsTest {
             .isPresent());
     assertTrue(asked.seenBy("officer").orElseThrow().sent().orElseThrow().read().isPresent());
     assertInstanceOf(Outcome.Refused.class, asked.withdraws("officer"));
+    CaseCommand fromHistory =
+        new CorrectionCommand.Correct(
+            asked.seenBy("officer").orElseThrow().sent().orElseThrow().place(),
+            CorrectionEvent.Corrected.WITHDRAWN,
+            new Value.YesNo(true));
+    assertThat(
+            asked
+                .panel()
+                .casework()
+                .cases()
+                .execute(
+                    asked.panel().who("officer"),
+                    asked.reference(),
+                    fromHistory,
+                    CommandOptions.now())
+                .toString())
+        .contains("the decision-makers read it");
   }
 
   @Test

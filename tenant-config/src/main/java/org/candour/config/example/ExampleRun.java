@@ -327,7 +327,8 @@ final class ExampleRun {
         actor,
         basis,
         action.why(),
-        appointsByDefault(events) ? Strictness.LENIENT : Strictness.PARTIAL);
+        appointsByDefault(events) ? Strictness.LENIENT : Strictness.PARTIAL,
+        false);
   }
 
   /** An example need not appoint a reviewer: the post's default holder then acts. */

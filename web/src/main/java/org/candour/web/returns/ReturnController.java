@@ -223,7 +223,9 @@ public class ReturnController {
       FieldError choose = noOption(form);
       return show(REFUSED, user, form.view(), form.formData(), List.of(choose), null);
     }
-    if (form.formData().is("do", "send") && !form.blankExpectedQuestions().isEmpty()) {
+    if (form.formData().is("do", "send")
+        && !form.blankExpectedQuestions().isEmpty()
+        && !form.willBeRefusedAsEmpty(files(user, form.view().at()))) {
       return show(200, user, form.view(), form.formData(), List.of(), null);
     }
     return execute(

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.command.ReturnCommand;
+import org.candour.application.files.FileView;
+import org.candour.application.returns.ReturnLocator;
 import org.candour.application.returns.ReturnView;
 import org.candour.application.returns.ReturnView.Saved;
 import org.candour.domain.criteria.Value;
@@ -13,6 +15,8 @@ import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.rule.Enforcement;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.documents.ReturnContent;
@@ -218,5 +222,20 @@ record ReturnForm(ReturnView view, FormData formData) {
             : field.equals("answer") && options().size() > 1
                 ? OPTION
                 : field.equals(MANAGER) || field.equals(REASON) ? field : "");
+  }
+
+  /**
+   * Whether the engine will refuse the return, so that there is no point in warning of blank
+   * answers.
+   */
+  boolean willBeRefusedAsEmpty(List<FileView> files) {
+    ReturnLocator at = view.at();
+    ProgressEvent.StepDone sent =
+        new ProgressEvent.StepDone(
+            at.review(), at.step(), Optional.of(at.agency()), option(), answersToSend());
+    ReviewType type = view.inCase().assessment().review(at.review()).orElseThrow().type();
+    return files.isEmpty()
+        && ReturnContent.isExpected(sent, view.duty(), type)
+        && !ReturnContent.isPresent(sent, List.of());
   }
 }

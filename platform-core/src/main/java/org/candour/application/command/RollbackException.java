@@ -1,8 +1,6 @@
-package org.candour.application.request;
+package org.candour.application.command;
 
 import java.util.Optional;
-import org.candour.application.command.Outcome;
-import org.candour.application.store.RefusalRow;
 
 /** Rolls back the transaction and carries the outcome out to the caller. */
 public final class RollbackException extends RuntimeException {
@@ -20,13 +18,13 @@ public final class RollbackException extends RuntimeException {
     this.about = about;
   }
 
-  /** Returns a copy linked to a case or meeting, in the format of {@link RefusalRow#about}. */
-  RollbackException about(Optional<String> subject) {
+  /** Returns a copy linked to a case or meeting, as the refusal log names it. */
+  public RollbackException about(Optional<String> subject) {
     return new RollbackException(outcome(), subject);
   }
 
   /** Returns the case or meeting concerned, if the caller has access to it. */
-  Optional<String> about() {
+  public Optional<String> about() {
     return about;
   }
 

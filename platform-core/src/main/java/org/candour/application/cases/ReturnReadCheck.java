@@ -1,4 +1,4 @@
-package org.candour.application.returns;
+package org.candour.application.cases;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -6,12 +6,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.candour.application.command.Outcome;
+import org.candour.application.command.RollbackException;
 import org.candour.application.request.RequestContext;
 import org.candour.application.store.AccessLogRow;
 import org.candour.application.store.ReadKind;
+import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.validation.Authority;
 
@@ -19,13 +24,30 @@ import org.candour.engine.validation.Authority;
  * Uses the access log to determine whether a body that decides in a review has read an agency's
  * return.
  */
-record ReturnReadCheck(RequestContext request, RequestContext.OpenedCase opened, String review) {
+public record ReturnReadCheck(
+    RequestContext request, RequestContext.OpenedCase opened, String review) {
   /** The kinds of read that reveal a return's answers. */
   private static final Set<ReadKind> ANSWERS =
       Set.of(ReadKind.PAPER, ReadKind.HISTORY, ReadKind.JOURNAL, ReadKind.EXPORT, ReadKind.FILE);
 
+  /** Refuses the withdrawal of a return that has been read. */
+  public void requireUnread(JournalEntry sent, String agency) {
+    Optional<Instant> read = firstReadSince(sent.metadata().recorded(), agency);
+    if (read.isPresent()) {
+      Reason reason =
+          Reason.integrity(
+                  "step",
+                  "You cannot withdraw the return, because the decision-makers read it on "
+                      + LondonTime.format(read.get())
+                      + ".")
+              .withRemedy(
+                  "Correct it in the case history instead. Its readers will see the correction.");
+      throw new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    }
+  }
+
   /** Returns when a member from another agency first read the return. */
-  Optional<Instant> firstReadSince(Instant sent, String agency) {
+  public Optional<Instant> firstReadSince(Instant sent, String agency) {
     // Repeated reads within a minute are logged once, with the time of the first.
     Instant from = sent.truncatedTo(ChronoUnit.MINUTES);
     return Stream.iterate(1, page -> page + 1)
