@@ -71,7 +71,7 @@ class SameRulesIT extends AbstractHttpTestCase {
 
     assertThat(undated.apply(CURRENT).body()).contains("A past event needs");
     assertThat(undated.apply(RELEASED).status()).isEqualTo(200);
-    assertThat(unit.api("GET", record + "/entries", "").body())
+    assertThat(unit.api("GET", record + "/journal", "").body())
         .contains("without the date on which it happened");
   }
 

@@ -138,7 +138,7 @@ public final class PublishingCase {
     ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
     FileStorageConfig storage =
         FileStorageConfig.of(new FileKeys(ByteString.of(new byte[FileKeys.MIN_SECRET_LENGTH])));
-    casework = new Casework(store, cache, clock);
+    casework = new Casework(store, cache, clock, storage);
     attachments = new AttachmentService(store, cache, clock, storage);
     publications = new PublicationService(store, cache, clock, storage);
     publicPage = new PublicPageService(store, cache, clock, storage);
