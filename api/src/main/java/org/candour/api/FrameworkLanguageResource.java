@@ -3,7 +3,7 @@ package org.candour.api;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
-import org.candour.api.filter.PublicEndpoint;
+import org.candour.api.common.filter.PublicEndpoint;
 import org.candour.config.FrameworkJsonSchema;
 import org.candour.config.LanguageReferenceGenerator;
 

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
-import org.candour.api.filter.PublicEndpoint;
+import org.candour.api.common.filter.PublicEndpoint;
 
 /** Serves the OpenAPI specification of the REST API. */
 @Path("openapi")

@@ -6,9 +6,9 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Arrays;
-import org.candour.api.filter.PublicEndpoint;
-import org.candour.api.problem.ProblemException;
-import org.candour.api.problem.ProblemType;
+import org.candour.api.common.filter.PublicEndpoint;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.problem.ProblemType;
 
 /**
  * Serves a short explanation of each problem type, at the URL given in a problem response's {@code

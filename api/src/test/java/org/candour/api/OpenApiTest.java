@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.api.json.ApiVersionFallbacks;
-import org.candour.api.problem.ProblemType;
+import org.candour.api.common.json.ApiVersionFallbacks;
+import org.candour.api.common.problem.ProblemType;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
-import org.candour.application.casemigration.DryRunExecutor;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.request.PolicyTextService;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.store.LeaseRepository;
-import org.candour.application.store.PendingWorkRepository;
-import org.candour.application.store.Store;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.PendingWorkRepository;
+import org.candour.application.common.store.Store;
+import org.candour.application.policy.casemigration.DryRunExecutor;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

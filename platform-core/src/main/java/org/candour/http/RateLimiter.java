@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.store.DatabaseUnavailableException;
-import org.candour.application.store.RateLimitRepository;
-import org.candour.application.store.Store;
-import org.candour.application.store.WriteConflictException;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.store.DatabaseUnavailableException;
+import org.candour.application.common.store.RateLimitRepository;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.WriteConflictException;
 import org.candour.proof.ByteString;
 
 /**

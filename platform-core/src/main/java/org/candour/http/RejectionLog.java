@@ -8,7 +8,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Logger;
-import org.candour.application.cdi.SingletonBean;
+import org.candour.application.common.cdi.SingletonBean;
 
 /**
  * Logs requests rejected by the request filters. To stop a flood of requests from flooding the log,

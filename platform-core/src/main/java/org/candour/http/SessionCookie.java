@@ -5,7 +5,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.crypto.Secret;
+import org.candour.application.common.crypto.Secret;
 
 /**
  * The session cookie. It lasts until the browser closes, which can be longer than the session: the

@@ -2,8 +2,8 @@ package org.candour.persistence;
 
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.store.reports.LetterheadRepository;
-import org.candour.application.store.reports.LetterheadRow;
+import org.candour.application.common.store.reports.LetterheadRepository;
+import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.JpaLetterhead;
 

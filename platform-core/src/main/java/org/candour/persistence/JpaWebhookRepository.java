@@ -2,8 +2,8 @@ package org.candour.persistence;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.application.store.webhooks.WebhookRepository;
-import org.candour.application.store.webhooks.WebhookRow;
+import org.candour.application.common.store.webhooks.WebhookRepository;
+import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.JpaWebhook;
 

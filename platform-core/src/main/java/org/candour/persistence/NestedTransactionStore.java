@@ -7,9 +7,9 @@ import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
-import org.candour.application.store.DatabaseUnavailableException;
-import org.candour.application.store.Store;
-import org.candour.application.store.WriteConflictException;
+import org.candour.application.common.store.DatabaseUnavailableException;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.WriteConflictException;
 import org.candour.persistence.sql.SqlFailureException;
 import org.jspecify.annotations.Nullable;
 

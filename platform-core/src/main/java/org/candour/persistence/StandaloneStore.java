@@ -4,7 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import jakarta.persistence.EntityManagerFactory;
 import java.sql.SQLException;
 import java.util.function.Function;
-import org.candour.application.store.Store;
+import org.candour.application.common.store.Store;
 
 /** Opens the store outside the application server, for a command. */
 public final class StandaloneStore {

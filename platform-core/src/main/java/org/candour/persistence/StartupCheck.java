@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.files.FileKeys;
+import org.candour.application.cases.files.FileKeys;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.time.LondonTime;
 import org.candour.persistence.jpa.FailoverDataSource;

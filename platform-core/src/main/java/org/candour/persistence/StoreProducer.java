@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.persistence.EntityManagerFactory;
 import javax.sql.DataSource;
-import org.candour.application.store.Store;
+import org.candour.application.common.store.Store;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**

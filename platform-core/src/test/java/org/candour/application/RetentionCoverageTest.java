@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.candour.application.journal.JournalFormat;
+import org.candour.application.common.journal.JournalFormat;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryContent;
 import org.candour.domain.journal.JournalEntry;

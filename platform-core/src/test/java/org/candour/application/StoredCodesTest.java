@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.candour.application.store.ReadKind;
+import org.candour.application.common.store.ReadKind;
 import org.candour.domain.journal.JournalSubject;
 import org.candour.engine.assessment.ActionStatus;
 import org.candour.engine.assessment.Offer;

@@ -1,7 +1,7 @@
 package org.candour.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.candour.application.family.Families.details;
+import static org.candour.application.cases.family.Families.details;
 import static org.candour.engine.PeopleFixtures.CLERK;
 import static org.candour.engine.PeopleFixtures.MANAGER;
 

@@ -7,7 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
-import org.candour.application.store.WriteConflictException;
+import org.candour.application.common.store.WriteConflictException;
 import org.candour.persistence.sql.SqlFailureException;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

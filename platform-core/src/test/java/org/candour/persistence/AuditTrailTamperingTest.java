@@ -10,7 +10,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
-import org.candour.application.store.StoredEntry;
+import org.candour.application.common.store.StoredEntry;
 import org.candour.proof.ByteString;
 import org.candour.proof.IntegrityViolation;
 import org.candour.proof.TreeHeadDirectory;

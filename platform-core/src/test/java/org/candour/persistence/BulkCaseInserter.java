@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Timestamp;
-import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.persistence.sql.SqlFailureException;
 
 /** Bulk-inserts open cases, each with two deadline rows, in the form that the store writes. */

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.store.AccessScope;
-import org.candour.application.store.Store;
-import org.candour.application.store.history.HistoryRepository;
-import org.candour.application.store.history.PastItem;
-import org.candour.application.store.history.PastReview;
-import org.candour.application.store.summary.SummaryRepository;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.summary.CaseSummary;
 

@@ -6,7 +6,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.store.StoredEntry;
+import org.candour.application.common.store.StoredEntry;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

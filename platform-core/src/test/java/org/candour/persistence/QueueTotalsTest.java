@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
-import org.candour.application.store.LeaseRepository;
-import org.candour.application.store.QueueTotalsRepository;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.QueueTotalsRepository;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.request.PolicyTemplate;
-import org.candour.application.request.TemplateParameters;
+import org.candour.application.common.request.PolicyTemplate;
+import org.candour.application.common.request.TemplateParameters;
 import org.candour.config.error.FrameworkError;
 import org.candour.domain.framework.Framework;
 

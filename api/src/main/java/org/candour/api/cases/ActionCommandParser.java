@@ -1,11 +1,11 @@
 package org.candour.api.cases;
 
 import java.util.List;
-import org.candour.api.json.JsonRequest;
-import org.candour.api.json.WireCodes;
-import org.candour.application.command.ActionCommand;
-import org.candour.application.command.ActionCommand.AgreeActions.Agreed;
-import org.candour.application.command.CaseCommand;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.WireCodes;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.ActionCommand.AgreeActions.Agreed;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.journal.ActionPlanEvent.ImpactChecked.Result;
 import org.candour.domain.journal.ActionPlanEvent.RecommendationAnswered.Response;

@@ -3,8 +3,8 @@ package org.candour.api.cases;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonResponse;
-import org.candour.application.request.ListRows;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.common.request.ListRows;
 import org.candour.domain.time.EventTime;
 
 /**

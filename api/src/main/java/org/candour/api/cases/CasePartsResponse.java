@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.api.filter.ResponseContentTag;
-import org.candour.api.json.InvalidRequestException;
-import org.candour.api.json.WireCodes;
-import org.candour.api.problem.ReasonResponse;
-import org.candour.api.view.DueResponse;
+import org.candour.api.common.filter.ResponseContentTag;
+import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.WireCodes;
+import org.candour.api.common.problem.ReasonResponse;
+import org.candour.api.common.view.DueResponse;
 import org.candour.domain.time.EventTime;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package org.candour.api.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonResponse;
-import org.candour.application.request.ListRows;
-import org.candour.application.search.SearchResults;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.work.search.SearchResults;
 import org.candour.domain.time.EventTime;
 
 /**
@@ -40,7 +40,7 @@ public record CaseSearchResponse(
    */
   public record Paging(int page, int pages, long totalCases, long totalMeetings, boolean more) {}
 
-  static CaseSearchResponse of(SearchResults results) {
+  public static CaseSearchResponse of(SearchResults results) {
     ListRows.Page<ListRows.CaseRow> cases = results.cases();
     return new CaseSearchResponse(
         cases.rows().stream().map(CaseSearchResponse::row).toList(),
@@ -55,7 +55,7 @@ public record CaseSearchResponse(
         Optional.of(results.notSearched()));
   }
 
-  static CaseSearchResponse of(List<ListRows.CaseRow> rows) {
+  public static CaseSearchResponse of(List<ListRows.CaseRow> rows) {
     return new CaseSearchResponse(
         rows.stream().map(CaseSearchResponse::row).toList(),
         Optional.empty(),

@@ -1,7 +1,7 @@
 package org.candour.api.cases;
 
 import java.util.List;
-import org.candour.api.json.JsonResponse;
+import org.candour.api.common.json.JsonResponse;
 
 /**
  * What a user is shown before declaring their interests in a case.

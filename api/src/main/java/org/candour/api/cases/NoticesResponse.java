@@ -3,8 +3,8 @@ package org.candour.api.cases;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonResponse;
-import org.candour.application.mail.NoticeView;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.messaging.mail.NoticeView;
 import org.candour.domain.pathway.ReviewType;
 
 /** The notices that a case currently requires. */

@@ -2,7 +2,7 @@ package org.candour.api.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.problem.ReasonResponse;
+import org.candour.api.common.problem.ReasonResponse;
 import org.candour.engine.assessment.Offer;
 
 /**

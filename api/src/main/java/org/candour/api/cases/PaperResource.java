@@ -7,8 +7,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.filter.ApiCallerResolver;
-import org.candour.api.problem.ProblemException;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.problem.ProblemException;
 import org.candour.application.Casework;
 import org.candour.http.Heavy;
 

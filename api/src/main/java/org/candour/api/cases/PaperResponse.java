@@ -2,7 +2,7 @@ package org.candour.api.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonResponse;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.cases.PaperView;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.access.MergedTable;

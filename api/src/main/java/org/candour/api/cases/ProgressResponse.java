@@ -3,7 +3,7 @@ package org.candour.api.cases;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.view.DueResponse;
+import org.candour.api.common.view.DueResponse;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.assessment.StepDeadline;

@@ -3,7 +3,7 @@ package org.candour.api.cases;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.api.problem.RuleResponse;
+import org.candour.api.common.problem.RuleResponse;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.GroupSubfield;

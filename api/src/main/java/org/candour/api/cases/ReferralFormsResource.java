@@ -7,7 +7,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.filter.ApiCallerResolver;
+import org.candour.api.common.filter.ApiCallerResolver;
 
 /** REST endpoint describing the referral forms, for a client to read before referring. */
 @Path("partnerships/{partnership}/referral-forms")

@@ -1,7 +1,7 @@
 package org.candour.api.cases;
 
 import java.util.Optional;
-import org.candour.application.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.progress.ReviewProgressRow;
 
 /**
  * The stage and outcome of a review, in a list.
@@ -20,7 +20,7 @@ public record ReviewProgressResponse(
     int returnsReceived,
     Optional<String> phase) {
 
-  static ReviewProgressResponse of(ReviewProgressRow row, String typeName) {
+  public static ReviewProgressResponse of(ReviewProgressRow row, String typeName) {
     return new ReviewProgressResponse(
         row.review(),
         row.type(),
@@ -34,7 +34,7 @@ public record ReviewProgressResponse(
         present(row.phaseName()));
   }
 
-  static Optional<String> present(String text) {
+  public static Optional<String> present(String text) {
     return Optional.of(text).filter(value -> !value.isEmpty());
   }
 }

@@ -2,9 +2,9 @@ package org.candour.api.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.problem.ReasonResponse;
-import org.candour.api.problem.RuleResponse;
-import org.candour.api.view.FindingResponse;
+import org.candour.api.common.problem.ReasonResponse;
+import org.candour.api.common.problem.RuleResponse;
+import org.candour.api.common.view.FindingResponse;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.pathway.WeightedCriterion;
 import org.candour.domain.time.EventTime;

@@ -2,7 +2,7 @@ package org.candour.api.meetings;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.problem.RuleResponse;
+import org.candour.api.common.problem.RuleResponse;
 import org.candour.domain.body.AgendaItem;
 
 /**

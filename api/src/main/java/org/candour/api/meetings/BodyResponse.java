@@ -3,7 +3,7 @@ package org.candour.api.meetings;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import org.candour.api.json.JsonResponse;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.meetings.BodyView;
 
 /**

@@ -13,17 +13,17 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.api.filter.ApiCallerResolver;
-import org.candour.api.filter.CommandOptionsParser;
-import org.candour.api.filter.OutcomeResponses;
-import org.candour.api.json.JsonRequest;
-import org.candour.api.json.JsonResponse;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
 import org.candour.application.Casework;
-import org.candour.application.command.Command;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.DutyCommand;
-import org.candour.application.command.ErasureCommand;
-import org.candour.application.command.TenantUser;
+import org.candour.application.common.command.Command;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DutyCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.BodyView;
 
 /** REST endpoint for viewing duties outside any review and recording their completion. */

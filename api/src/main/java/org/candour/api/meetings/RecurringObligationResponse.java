@@ -2,8 +2,8 @@ package org.candour.api.meetings;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.api.problem.RuleResponse;
-import org.candour.api.view.DueResponse;
+import org.candour.api.common.problem.RuleResponse;
+import org.candour.api.common.view.DueResponse;
 import org.candour.domain.body.frequency.ExpectedOccurrence;
 import org.candour.engine.meetings.RecurringObligation;
 

@@ -2,8 +2,8 @@ package org.candour.api.meetings;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.problem.RuleResponse;
-import org.candour.api.view.DueResponse;
+import org.candour.api.common.problem.RuleResponse;
+import org.candour.api.common.view.DueResponse;
 import org.candour.application.meetings.BodyView;
 import org.candour.domain.body.frequency.Frequency;
 import org.candour.domain.criteria.Value;

@@ -11,11 +11,11 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.filter.ApiCallerResolver;
-import org.candour.api.filter.CommandOptionsParser;
-import org.candour.api.json.JsonRequest;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.application.Casework;
-import org.candour.application.command.PolicyVersionCommand;
+import org.candour.application.common.command.PolicyVersionCommand;
 
 /** REST endpoint with which a partnership confirms interpretations of unclear source documents. */
 @Path("partnerships/{partnership}/policy/readings")

@@ -2,8 +2,8 @@ package org.candour.api.policy;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.json.JsonResponse;
-import org.candour.application.casemigration.LiveCaseEffects;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestion;

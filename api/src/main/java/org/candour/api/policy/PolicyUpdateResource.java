@@ -9,13 +9,13 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.filter.ApiCallerResolver;
-import org.candour.api.json.JsonResponse;
-import org.candour.api.problem.ProblemException;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.api.common.problem.ProblemException;
 import org.candour.application.Casework;
-import org.candour.application.command.TenantUser;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.policy.PolicyUpdateService;
-import org.candour.application.store.policy.ChangedSentence;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 

@@ -4,17 +4,17 @@ import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.filter.OutcomeResponses;
-import org.candour.api.json.JsonResponse;
-import org.candour.api.problem.ProblemException;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.PolicyVersionCommand;
-import org.candour.application.command.TenantUser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PolicyVersionCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.policy.InheritedChanges;
 import org.candour.application.policy.RevertingVersion;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
-import org.candour.application.store.policy.ChangedSentence;
 import org.candour.domain.tenancy.PersonId;
 
 /**

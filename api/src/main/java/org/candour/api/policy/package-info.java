@@ -1,7 +1,4 @@
-/**
- * REST endpoints for policy drafts, their approval and version comparison. May depend on framework
- * configuration, the platform core and API packages that have no endpoints of their own.
- */
+/** Published frameworks, drafts, approval, dry runs and case migration. */
 @NullMarked
 package org.candour.api.policy;
 

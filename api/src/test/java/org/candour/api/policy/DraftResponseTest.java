@@ -7,9 +7,9 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.candour.application.common.store.policy.DraftRow;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.DraftView;
-import org.candour.application.store.policy.DraftRow;
-import org.candour.application.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
 import org.junit.jupiter.api.Test;
 

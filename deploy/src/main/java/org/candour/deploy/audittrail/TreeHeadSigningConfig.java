@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.candour.application.cdi.SingletonBean;
+import org.candour.application.common.cdi.SingletonBean;
 import org.candour.proof.SigningKey;
 import org.candour.proof.TreeHeadDirectory;
 import org.eclipse.microprofile.config.Config;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import org.candour.api.json.JsonSerialisation;
+import org.candour.api.common.json.JsonSerialisation;
 import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;

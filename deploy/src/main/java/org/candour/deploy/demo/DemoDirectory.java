@@ -3,11 +3,11 @@ package org.candour.deploy.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.OrganisationCommand;
-import org.candour.application.command.OrganisationDetails;
-import org.candour.application.command.TenantUser;
-import org.candour.application.reports.LetterheadService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.OrganisationCommand;
+import org.candour.application.common.command.OrganisationDetails;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.reports.LetterheadService;
 
 /** Adds a demo partnership's letterhead and named organisations. */
 record DemoDirectory(Casework casework) {

@@ -2,9 +2,9 @@ package org.candour.deploy.demo;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.TenantUser;
-import org.candour.application.files.AttachmentTarget;
-import org.candour.application.packs.PackTarget;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.packs.PackTarget;
 
 /** Adds attachments and packs to demo cases. Unlike journal entries, these need file storage. */
 public interface DemoDocuments {

@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.candour.application.history.HistoryContents;
+import org.candour.application.reporting.history.HistoryContents;
 import org.candour.document.table.Cell;
 import org.candour.document.table.Row;
 import org.candour.document.table.Sheet;

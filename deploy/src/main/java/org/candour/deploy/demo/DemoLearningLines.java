@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.api.filter.CommandOptionsParser;
-import org.candour.api.json.JsonRequest;
-import org.candour.api.learning.LearningCommandParser;
-import org.candour.api.learning.SharingCommandParser;
+import org.candour.api.assurance.learning.LearningCommandParser;
+import org.candour.api.assurance.learning.SharingCommandParser;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.LearningCommand;
-import org.candour.application.command.SharingCommand;
-import org.candour.application.command.TenantUser;
-import org.candour.application.learning.LearningItem;
-import org.candour.application.learning.SharedLearning;
-import org.candour.application.learning.SurveyService;
-import org.candour.application.mail.SurveyLinkIssuer;
+import org.candour.application.assurance.learning.LearningItem;
+import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.application.assurance.learning.SurveyService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.LearningCommand;
+import org.candour.application.common.command.SharingCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.messaging.mail.SurveyLinkIssuer;
 
 /**
  * Runs the demo script lines about learning. An agency's answer is to the case's latest bulletin or

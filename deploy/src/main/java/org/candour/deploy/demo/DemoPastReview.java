@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import org.candour.application.summary.PastReviewSummariser;
+import org.candour.application.reporting.summary.PastReviewSummariser;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.DecisionOption;

@@ -1,14 +1,14 @@
 package org.candour.deploy.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import org.candour.api.json.JsonRequest;
-import org.candour.api.publication.PublicationCommandParser;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.PublicationCommand;
-import org.candour.application.command.TenantUser;
-import org.candour.application.publication.PublicPageService;
-import org.candour.application.publication.PublicationService;
-import org.candour.application.publication.ReleaseView;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.reviews.publication.PublicationCommandParser;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PublicationCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.publication.PublicPageService;
+import org.candour.application.reviews.publication.PublicationService;
+import org.candour.application.reviews.publication.ReleaseView;
 import org.candour.domain.framework.Framework;
 
 /**

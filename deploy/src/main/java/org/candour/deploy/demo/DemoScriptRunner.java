@@ -7,35 +7,35 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.api.audit.AuditCommandParser;
-import org.candour.api.business.BusinessCommandParser;
-import org.candour.api.cases.AccessCommandParser;
+import org.candour.api.assurance.audit.AuditCommandParser;
 import org.candour.api.cases.CaseCommandParser;
-import org.candour.api.commission.CommissionCommandParser;
-import org.candour.api.documents.CommentCommandParser;
-import org.candour.api.filter.CommandOptionsParser;
-import org.candour.api.json.JsonRequest;
+import org.candour.api.cases.access.AccessCommandParser;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.api.meetings.MeetingCommandParser;
-import org.candour.api.view.FrameworkAnswerParsers;
+import org.candour.api.meetings.business.BusinessCommandParser;
+import org.candour.api.reviews.commission.CommissionCommandParser;
+import org.candour.api.reviews.documents.CommentCommandParser;
 import org.candour.application.Casework;
-import org.candour.application.business.BusinessView;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.AccessCommand;
-import org.candour.application.command.AuditCommand;
-import org.candour.application.command.BusinessCommand;
-import org.candour.application.command.CaseCommand;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.CommentCommand;
-import org.candour.application.command.CommissionCommand;
-import org.candour.application.command.MeetingCommand;
-import org.candour.application.command.NewMeetingCommand;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.ReferralCommand;
-import org.candour.application.command.TenantUser;
-import org.candour.application.documents.DocumentView;
-import org.candour.application.files.AttachmentTarget;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AuditCommand;
+import org.candour.application.common.command.BusinessCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommentCommand;
+import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.NewMeetingCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.packs.PackTarget;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.reviews.documents.DocumentView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.rule.Reason;
@@ -93,7 +93,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
   }
 
   private static String errorMessage(RuntimeException e) {
-    return e instanceof org.candour.api.json.InvalidRequestException invalid
+    return e instanceof org.candour.api.common.json.InvalidRequestException invalid
         ? invalid.reasons().stream().map(Reason::says).collect(Collectors.joining(" "))
         : String.valueOf(e.getMessage());
   }

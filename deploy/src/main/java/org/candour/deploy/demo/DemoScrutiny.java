@@ -4,15 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.function.Function;
+import org.candour.api.assurance.scrutiny.ScrutinyAuditCommandParser;
 import org.candour.api.cases.CaseCommandParser;
-import org.candour.api.json.JsonRequest;
-import org.candour.api.scrutiny.ScrutinyAuditCommandParser;
+import org.candour.api.common.json.JsonRequest;
 import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.ScrutinyAuditCommand;
-import org.candour.application.command.TenantUser;
-import org.candour.application.scrutinyaudit.AuditView;
-import org.candour.application.scrutinyaudit.ScrutinyAuditService;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ScrutinyAuditCommand;
+import org.candour.application.common.command.TenantUser;
 import org.candour.config.calendar.BankHolidays;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PartnershipId;
@@ -54,7 +54,7 @@ record DemoScrutiny(Casework casework) {
           audits.diary(user, parse(line, ScrutinyAuditCommandParser::readDiary), now));
       return;
     }
-    AuditView audit = audits.workspace(user).orElseThrow().audits().get(0);
+    ScrutinyAuditView audit = audits.workspace(user).orElseThrow().audits().get(0);
     if (line.has("answer")) {
       TenantUser unit =
           new TenantUser(user.partnership(), new PersonId(line.remove("answer").asText()));
@@ -70,7 +70,7 @@ record DemoScrutiny(Casework casework) {
     }
     audit
         .work()
-        .map(AuditView.Work::revision)
+        .map(ScrutinyAuditView.Work::revision)
         .filter(revision -> revision > 0)
         .ifPresent(revision -> line.put("revision", revision));
     DemoScriptRunner.requireSuccess(

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.candour.application.cdi.SingletonBean;
+import org.candour.application.common.cdi.SingletonBean;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

@@ -3,8 +3,8 @@ package org.candour.deploy.files;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.UUID;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.files.FileMaintenanceService;
+import org.candour.application.cases.files.FileMaintenanceService;
+import org.candour.application.common.cdi.SingletonBean;
 import org.candour.deploy.jobs.Job;
 
 /**

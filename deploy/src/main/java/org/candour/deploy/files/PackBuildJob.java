@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.packs.PackPdfGenerator;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.meetings.packs.PackPdfGenerator;
 import org.candour.deploy.jobs.Job;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.logging.Logger;
-import org.candour.application.cdi.SingletonBean;
+import org.candour.application.common.cdi.SingletonBean;
 import org.candour.deploy.settings.DiskSpace;
 import org.candour.proof.ByteString;
 import org.eclipse.microprofile.config.Config;

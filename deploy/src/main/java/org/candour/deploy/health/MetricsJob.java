@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.store.LeaseRepository;
-import org.candour.application.store.QueueTotalsRepository;
-import org.candour.application.store.Store;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.QueueTotalsRepository;
+import org.candour.application.common.store.Store;
 import org.candour.deploy.jobs.Job;
 
 /**

@@ -8,7 +8,7 @@ import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.BackgroundWork;
-import org.candour.application.cdi.SingletonBean;
+import org.candour.application.common.cdi.SingletonBean;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

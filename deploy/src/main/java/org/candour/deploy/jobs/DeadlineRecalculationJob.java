@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.calendar.DeadlineRecalculator;
-import org.candour.application.cdi.SingletonBean;
+import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.policy.calendar.DeadlineRecalculator;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

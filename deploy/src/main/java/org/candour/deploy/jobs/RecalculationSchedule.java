@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.candour.application.store.PartnershipActivity;
-import org.candour.application.store.VisitSchedule;
+import org.candour.application.common.store.PartnershipActivity;
+import org.candour.application.common.store.VisitSchedule;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.candour.application.Casework;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.store.PartnershipActivity;
-import org.candour.application.store.VisitSchedule;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.store.PartnershipActivity;
+import org.candour.application.common.store.VisitSchedule;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

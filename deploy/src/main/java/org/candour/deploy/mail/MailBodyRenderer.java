@@ -3,7 +3,7 @@ package org.candour.deploy.mail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.candour.application.mail.RenderedMail;
+import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.web.common.HtmlEscapingHandler;
 import org.candour.web.common.Urls;
 

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLSocketFactory;
-import org.candour.application.mail.MailFailure;
-import org.candour.application.mail.MailOutbox;
-import org.candour.application.mail.RenderedMail;
+import org.candour.application.messaging.mail.MailFailure;
+import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.application.messaging.mail.RenderedMail;
 import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 

@@ -15,8 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import org.candour.application.mail.RenderedMail;
-import org.candour.application.mail.RenderedMail.Invitation;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.application.messaging.mail.RenderedMail.Invitation;
 
 /**
  * Builds the MIME message for an email: text and HTML alternatives, plus an iCalendar part for a

@@ -13,8 +13,8 @@ import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
-import org.candour.application.mail.MailFailure;
-import org.candour.application.mail.RenderedMail;
+import org.candour.application.messaging.mail.MailFailure;
+import org.candour.application.messaging.mail.RenderedMail;
 
 /** A connection to the SMTP server, reused for all queued emails. */
 final class SmtpConnection implements AutoCloseable {

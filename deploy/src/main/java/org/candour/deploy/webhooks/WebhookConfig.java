@@ -7,10 +7,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.crypto.PartnershipKeys;
-import org.candour.application.files.FileStorageConfig;
-import org.candour.application.webhooks.SsrfGuard;
+import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.crypto.PartnershipKeys;
+import org.candour.application.messaging.webhooks.SsrfGuard;
 import org.eclipse.microprofile.config.Config;
 
 /**

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 import javax.net.ssl.SSLContext;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.webhooks.SsrfGuard;
-import org.candour.application.webhooks.WebhookOutbox;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.messaging.webhooks.SsrfGuard;
+import org.candour.application.messaging.webhooks.WebhookOutbox;
 import org.candour.deploy.jobs.Job;
 import org.eclipse.microprofile.config.Config;
 

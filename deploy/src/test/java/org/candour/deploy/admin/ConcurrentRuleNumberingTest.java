@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.policy.DraftView;
 import org.candour.config.edit.YamlEdit;
 import org.candour.config.edit.YamlLayout;

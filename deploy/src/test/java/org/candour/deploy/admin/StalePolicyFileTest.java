@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.application.command.PolicyVersionCommand;
+import org.candour.application.common.command.PolicyVersionCommand;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
 import org.candour.application.policy.VersionView;
-import org.candour.application.store.policy.PolicyText;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterAll;

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.candour.api.auth.TokenIssuer;
+import org.candour.api.people.auth.TokenIssuer;
 import org.candour.deploy.container.ApplicationWar;
 import org.candour.deploy.container.ContainerBootstrapListener;
 import org.candour.deploy.launch.Polling;

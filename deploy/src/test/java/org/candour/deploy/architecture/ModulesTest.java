@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import java.util.regex.Pattern;
-import org.candour.application.request.CommandRunner;
-import org.candour.application.request.QueryRunner;
-import org.candour.application.store.Store;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.store.Store;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

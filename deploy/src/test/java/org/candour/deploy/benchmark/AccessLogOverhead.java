@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.candour.application.Casework;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.store.RequestRepository;
-import org.candour.application.store.Store;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.RequestRepository;
+import org.candour.application.common.store.Store;
 import org.candour.config.published.YamlPolicyTexts;
 
 /**

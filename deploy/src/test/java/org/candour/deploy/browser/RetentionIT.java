@@ -11,7 +11,7 @@ import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.journal.Redactor;
+import org.candour.application.common.journal.Redactor;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.DemoSignInClient;

@@ -2,7 +2,7 @@ package org.candour.deploy.crawl;
 
 import java.util.Map;
 import java.util.function.Function;
-import org.candour.application.disclosure.DisclosureGate;
+import org.candour.application.common.disclosure.DisclosureGate;
 
 /**
  * A request that is ready to send.

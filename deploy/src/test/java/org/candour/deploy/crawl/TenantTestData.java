@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.candour.api.json.ApiVersionFallbacks;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.config.BundledFrameworks;
 import org.candour.deploy.launch.Polling;
 import org.candour.deploy.launch.TestClock;

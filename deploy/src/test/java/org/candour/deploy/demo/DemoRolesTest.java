@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.command.TenantUser;
+import org.candour.application.common.command.TenantUser;
 import org.candour.deploy.admin.InstallationFixture;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.LocalDate;
 import java.util.Map;
-import org.candour.api.json.JsonSerialisation;
+import org.candour.api.common.json.JsonSerialisation;
 import org.candour.config.calendar.BankHolidays;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;

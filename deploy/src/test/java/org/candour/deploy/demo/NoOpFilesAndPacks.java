@@ -1,9 +1,9 @@
 package org.candour.deploy.demo;
 
 import java.util.List;
-import org.candour.application.command.TenantUser;
-import org.candour.application.files.AttachmentTarget;
-import org.candour.application.packs.PackTarget;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.packs.PackTarget;
 
 /** Creates the demo cases without files or packs, for a store that is benchmarked or copied. */
 public final class NoOpFilesAndPacks implements DemoDocuments {

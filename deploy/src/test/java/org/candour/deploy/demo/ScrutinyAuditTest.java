@@ -11,40 +11,40 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditView.CaseState;
+import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
+import org.candour.application.assurance.scrutiny.Section;
+import org.candour.application.assurance.scrutiny.Worksheet;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.ActionCommand;
-import org.candour.application.command.AppointmentCommand;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.CorrectionCommand;
-import org.candour.application.command.DecisionCommand;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.PeopleCommand;
-import org.candour.application.command.PersonCommand;
-import org.candour.application.command.ProgressCommand;
-import org.candour.application.command.ScrutinyAuditCommand;
-import org.candour.application.command.ScrutinyAuditCommand.BeginScrutinyAudit;
-import org.candour.application.command.ScrutinyAuditCommand.LeaveOutCase;
-import org.candour.application.command.ScrutinyAuditCommand.RecordOwnDecision;
-import org.candour.application.command.ScrutinyAuditCommand.RemoveDiaryEntry;
-import org.candour.application.command.ScrutinyAuditCommand.SaveDiaryEntry;
-import org.candour.application.command.ScrutinyAuditCommand.SaveScrutinyReport;
-import org.candour.application.command.ScrutinyAuditCommand.SaveWorksheet;
-import org.candour.application.command.ScrutinyAuditCommand.SubmitScrutinyReport;
-import org.candour.application.command.ScrutinyAuditCommand.TakeScrutinySample;
-import org.candour.application.command.TenantUser;
-import org.candour.application.disclosure.Count;
-import org.candour.application.files.AttachmentService;
-import org.candour.application.files.AttachmentTarget;
-import org.candour.application.files.FileView;
-import org.candour.application.outcomes.PartnershipFigures;
-import org.candour.application.outcomes.Years;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.DecisionCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PeopleCommand;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ScrutinyAuditCommand;
+import org.candour.application.common.command.ScrutinyAuditCommand.BeginScrutinyAudit;
+import org.candour.application.common.command.ScrutinyAuditCommand.LeaveOutCase;
+import org.candour.application.common.command.ScrutinyAuditCommand.RecordOwnDecision;
+import org.candour.application.common.command.ScrutinyAuditCommand.RemoveDiaryEntry;
+import org.candour.application.common.command.ScrutinyAuditCommand.SaveDiaryEntry;
+import org.candour.application.common.command.ScrutinyAuditCommand.SaveScrutinyReport;
+import org.candour.application.common.command.ScrutinyAuditCommand.SaveWorksheet;
+import org.candour.application.common.command.ScrutinyAuditCommand.SubmitScrutinyReport;
+import org.candour.application.common.command.ScrutinyAuditCommand.TakeScrutinySample;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.PartnershipJournal;
-import org.candour.application.scrutinyaudit.AuditView;
-import org.candour.application.scrutinyaudit.AuditView.CaseState;
-import org.candour.application.scrutinyaudit.ScrutinyAuditService;
-import org.candour.application.scrutinyaudit.Section;
-import org.candour.application.scrutinyaudit.Worksheet;
-import org.candour.application.scrutinyaudit.Workspace;
+import org.candour.application.reporting.comparison.PartnershipFigures;
+import org.candour.application.reporting.comparison.Years;
+import org.candour.application.reporting.smallnumbers.Count;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
@@ -108,11 +108,12 @@ class ScrutinyAuditTest {
         .reference();
   }
 
-  private Outcome<AuditView> attempt(TenantUser user, String audit, ScrutinyAuditCommand command) {
+  private Outcome<ScrutinyAuditView> attempt(
+      TenantUser user, String audit, ScrutinyAuditCommand command) {
     return audits.execute(user, audit, command, CommandOptions.now());
   }
 
-  private AuditView.Work work(TenantUser user, String audit, ScrutinyAuditCommand command) {
+  private ScrutinyAuditView.Work work(TenantUser user, String audit, ScrutinyAuditCommand command) {
     return requireSuccess(attempt(user, audit, command)).work().orElseThrow();
   }
 
@@ -152,7 +153,7 @@ class ScrutinyAuditTest {
         .map(entry -> entry.what().toString());
   }
 
-  private static List<String> references(AuditView.Work work) {
+  private static List<String> references(ScrutinyAuditView.Work work) {
     return work.cases().stream().flatMap(sampled -> sampled.reference().stream()).toList();
   }
 
@@ -175,14 +176,14 @@ class ScrutinyAuditTest {
   private void while_blind_the_case_is_closed_and_only_the_papers_are_shown() throws IOException {
     String audit = begin(IMRAN, "thematic-scrutiny");
     long decided = figures(IMRAN).decided().value().orElseThrow();
-    AuditView.Work work = work(IMRAN, audit, new TakeScrutinySample(RECENT, 50, "1", true));
+    ScrutinyAuditView.Work work = work(IMRAN, audit, new TakeScrutinySample(RECENT, 50, "1", true));
 
     assertThat(work.cases())
         .hasSizeGreaterThan(2)
         .allMatch(sampled -> sampled.state() == CaseState.BLIND);
     int files = 0;
     long rapid = 0;
-    for (AuditView.Case sampled : work.cases()) {
+    for (ScrutinyAuditView.Case sampled : work.cases()) {
       String reference = sampled.reference().orElseThrow();
       Worksheet sheet = audits.worksheet(IMRAN, audit, sampled.position()).orElseThrow();
       CaseView whole = casework.cases().view(GRACE, reference).orElseThrow();
@@ -245,7 +246,7 @@ class ScrutinyAuditTest {
     assertThat(refusal(attempt(IMRAN, audit, new RecordOwnDecision(1, Optional.of(option), " "))))
         .contains("reasons");
 
-    AuditView.Work work =
+    ScrutinyAuditView.Work work =
         work(IMRAN, audit, new RecordOwnDecision(1, Optional.of(option), "The criteria are met."));
 
     assertThat(audits.worksheet(IMRAN, audit, 1).orElseThrow().findings())
@@ -262,10 +263,10 @@ class ScrutinyAuditTest {
   private void a_conflict_leaves_a_case_out_and_the_submitted_report_says_so() {
     String audit = begin(IMRAN, "thematic-scrutiny");
     int size = audits.view(IMRAN, audit).orElseThrow().work().orElseThrow().cases().size();
-    AuditView.Work work =
+    ScrutinyAuditView.Work work =
         work(IMRAN, audit, new LeaveOutCase(size, "I once supervised the social worker."));
     assertThat(work.cases().get(size - 1))
-        .isEqualTo(new AuditView.Case(size, Optional.empty(), CaseState.LEFT_OUT));
+        .isEqualTo(new ScrutinyAuditView.Case(size, Optional.empty(), CaseState.LEFT_OUT));
     assertThat(audits.worksheet(IMRAN, audit, size)).isEmpty();
 
     complete(IMRAN, audit, 1);
@@ -292,7 +293,8 @@ class ScrutinyAuditTest {
 
   private void no_one_else_reads_the_draft_and_only_submitting_meets_the_duty() {
     String audit = begin(IMRAN, "decision-audit");
-    AuditView.Work work = work(IMRAN, audit, new SaveScrutinyReport("", "Quixotic.", List.of(), 0));
+    ScrutinyAuditView.Work work =
+        work(IMRAN, audit, new SaveScrutinyReport("", "Quixotic.", List.of(), 0));
 
     assertThat(audits.view(IMRAN, audit).orElseThrow().status())
         .isEqualTo(work.completed() + " of " + work.total() + " cases audited");
@@ -340,7 +342,7 @@ class ScrutinyAuditTest {
 
   private void submitting_needs_conclusions_and_lists_the_report_for_the_board() {
     String audit = begin(IMRAN, "decision-audit");
-    AuditView.Work work = audits.view(IMRAN, audit).orElseThrow().work().orElseThrow();
+    ScrutinyAuditView.Work work = audits.view(IMRAN, audit).orElseThrow().work().orElseThrow();
     work.cases().stream()
         .filter(sampled -> sampled.state() == CaseState.NOT_STARTED)
         .forEach(sampled -> complete(IMRAN, audit, sampled.position()));
@@ -410,8 +412,8 @@ class ScrutinyAuditTest {
   }
 
   private void a_one_to_one_in_the_private_diary_meets_its_duty_once_it_has_happened() {
-    Workspace before = audits.workspace(IMRAN).orElseThrow();
-    Workspace.DiaryEntry plan = before.diary().get(0);
+    ScrutinyWorkspace before = audits.workspace(IMRAN).orElseThrow();
+    ScrutinyWorkspace.DiaryEntry plan = before.diary().get(0);
     assertThat(plan.planned()).isTrue();
     assertThat(isDue(GRACE, "scrutineer-one-to-ones")).isTrue();
 
@@ -437,9 +439,9 @@ class ScrutinyAuditTest {
   }
 
   private void an_observation_is_attached_to_a_meeting() {
-    Workspace.Meeting meeting = audits.workspace(IMRAN).orElseThrow().meetings().get(0);
+    ScrutinyWorkspace.Meeting meeting = audits.workspace(IMRAN).orElseThrow().meetings().get(0);
 
-    Workspace after =
+    ScrutinyWorkspace after =
         requireSuccess(
             audits.diary(
                 IMRAN,
@@ -480,11 +482,11 @@ class ScrutinyAuditTest {
   }
 
   private void the_next_audit_shows_the_boards_answers_and_the_sample_can_be_repeated() {
-    AuditView next =
+    ScrutinyAuditView next =
         audits.view(IMRAN_IN_KENT, begin(IMRAN_IN_KENT, "decision-audit")).orElseThrow();
 
     assertThat(next.previous())
-        .extracting(AuditView.Recommendation::answer)
+        .extracting(ScrutinyAuditView.Recommendation::answer)
         .containsExactly(Optional.of("Action agreed"), Optional.empty());
     assertThat(next.previous().get(0).actions().get(0)).startsWith("Add a prompt");
     assertThat(audits.report(user("kent", "steven-barnes"), next.previous().get(0).audit()))
@@ -602,8 +604,8 @@ class ScrutinyAuditTest {
   @Test
   void the_scrutineers_tasks_leave_out_those_of_their_agency() {
     assertThat(audits.workspaces(IMRAN.person()))
-        .flatExtracting(Workspace::tasks)
-        .extracting(Workspace.Task::name)
+        .flatExtracting(ScrutinyWorkspace::tasks)
+        .extracting(ScrutinyWorkspace.Task::name)
         .isNotEmpty()
         .noneMatch(
             name -> name.startsWith("Send your agency") || name.equals("Submit the audit report"));
@@ -630,7 +632,7 @@ class ScrutinyAuditTest {
       assertThat(audits.paper(chair, audit).orElseThrow().says().toString())
           .contains("no decided reviews");
 
-      AuditView.Work work =
+      ScrutinyAuditView.Work work =
           work(
               chair,
               begin(chair, "decision-audit"),

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.candour.api.json.ApiVersionFallbacks;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.deploy.launch.TestClock;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.store.PartnershipActivity;
+import org.candour.application.common.store.PartnershipActivity;
 import org.candour.domain.tenancy.PartnershipId;
 import org.junit.jupiter.api.Test;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.zip.ZipFile;
-import org.candour.api.json.ApiVersionFallbacks;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.deploy.launch.CommandRun;

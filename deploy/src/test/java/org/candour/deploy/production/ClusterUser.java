@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.candour.application.crypto.Secret;
+import org.candour.application.common.crypto.Secret;
 
 /**
  * A simulated user who works through node failures, as an API client or on the pages. Any

@@ -9,7 +9,7 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.api.json.ApiVersionFallbacks;
+import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.deploy.api.ServedOpenApiSchemas;
 import org.candour.deploy.api.TestApiClient;
 import org.candour.domain.time.LondonTime;

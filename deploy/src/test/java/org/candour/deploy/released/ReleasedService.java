@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
-import org.candour.api.auth.TokenIssuer;
+import org.candour.api.people.auth.TokenIssuer;
 import org.candour.deploy.database.TestDatabase;
 import org.candour.deploy.launch.RunningService;
 import org.candour.domain.tenancy.PersonId;

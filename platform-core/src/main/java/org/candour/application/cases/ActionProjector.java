@@ -1,9 +1,9 @@
 package org.candour.application.cases;
 
 import java.util.List;
-import org.candour.application.request.CommandContext;
-import org.candour.application.store.actions.ActionRepository;
-import org.candour.application.store.actions.ActionRow;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.application.common.store.actions.ActionRow;
 import org.candour.domain.journal.ActionEvent;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;

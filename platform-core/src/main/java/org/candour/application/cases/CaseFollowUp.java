@@ -1,7 +1,7 @@
 package org.candour.application.cases;
 
-import org.candour.application.request.CommandContext;
-import org.candour.application.store.CaseRow;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.CaseRow;
 import org.candour.engine.assessment.Assessment;
 
 /** Work outside a case's own journal that follows a command on it, in the same transaction. */

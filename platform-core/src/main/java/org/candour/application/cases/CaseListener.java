@@ -1,6 +1,6 @@
 package org.candour.application.cases;
 
-import org.candour.application.request.CommandContext;
+import org.candour.application.common.request.CommandContext;
 
 /**
  * Reacts to new entries in a case. It runs in the transaction that appends them, so its writes

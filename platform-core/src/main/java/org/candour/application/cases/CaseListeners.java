@@ -1,13 +1,13 @@
 package org.candour.application.cases;
 
 import java.util.List;
-import org.candour.application.agenda.AgendaRaiser;
-import org.candour.application.mail.AssignmentNotifier;
-import org.candour.application.mail.LearningNotifier;
-import org.candour.application.mail.MailEnqueuer;
-import org.candour.application.mail.ReportNotifier;
-import org.candour.application.request.CommandContext;
-import org.candour.application.webhooks.WebhookEnqueuer;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.meetings.agenda.AgendaRaiser;
+import org.candour.application.messaging.mail.AssignmentNotifier;
+import org.candour.application.messaging.mail.LearningNotifier;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.ReportNotifier;
+import org.candour.application.messaging.webhooks.WebhookEnqueuer;
 import org.candour.engine.assessment.CaseFile;
 
 /** The listeners that run after entries are appended to a case. */

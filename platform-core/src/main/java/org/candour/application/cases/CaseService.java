@@ -4,20 +4,20 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 import org.candour.application.cases.CaseSubmission.Receipt;
-import org.candour.application.command.CaseCommand;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.ReferralCommand;
-import org.candour.application.command.RollbackException;
-import org.candour.application.command.TenantUser;
-import org.candour.application.request.CommandContext;
-import org.candour.application.request.CommandRunner;
-import org.candour.application.request.LoadedCase;
-import org.candour.application.request.PartnershipData;
-import org.candour.application.request.QueryRunner;
-import org.candour.application.request.RequestContext;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.ReadKind;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReadKind;
 
 /** Commands and queries on a case. */
 public record CaseService(CommandRunner runner, QueryRunner queries, CaseFollowUp followUp) {

@@ -2,9 +2,9 @@ package org.candour.application.cases;
 
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.command.CaseCommand;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.journal.JournalWriter;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.journal.JournalWriter;
 import org.candour.domain.framework.Framework;
 import org.candour.proof.ByteString;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.journal.JournalEntry;

@@ -2,9 +2,9 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import org.candour.application.mail.CommentNotifier;
-import org.candour.application.request.CommandContext;
-import org.candour.application.store.documents.CommentTaskRepository;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.documents.CommentTaskRepository;
+import org.candour.application.messaging.mail.CommentNotifier;
 import org.candour.engine.documents.CommentTask;
 
 /**

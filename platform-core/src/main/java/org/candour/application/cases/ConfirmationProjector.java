@@ -1,8 +1,8 @@
 package org.candour.application.cases;
 
 import java.util.List;
-import org.candour.application.request.CommandContext;
-import org.candour.application.store.UnconfirmedAttendanceRow;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.UnconfirmedAttendanceRow;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered;
 import org.candour.domain.journal.JournalEntry;

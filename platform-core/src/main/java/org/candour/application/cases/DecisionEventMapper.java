@@ -3,7 +3,7 @@ package org.candour.application.cases;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.command.DecisionCommand;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEvent;

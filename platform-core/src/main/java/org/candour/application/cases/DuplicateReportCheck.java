@@ -1,12 +1,12 @@
 package org.candour.application.cases;
 
 import java.util.List;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.RollbackException;
-import org.candour.application.request.CommandContext;
-import org.candour.application.request.LoadedCase;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.matters.MatterRepository;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.journal.CorrectionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;

@@ -2,8 +2,8 @@ package org.candour.application.cases;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.command.FamilyCommand;
-import org.candour.application.command.ReferralCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.journal.FamilyEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;

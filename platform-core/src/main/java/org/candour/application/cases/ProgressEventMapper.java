@@ -2,12 +2,12 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.ProgressCommand;
-import org.candour.application.command.RollbackException;
-import org.candour.application.request.CommandContext;
-import org.candour.application.request.LoadedCase;
-import org.candour.application.store.CaseRow;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.store.CaseRow;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.journal.JournalEvent;

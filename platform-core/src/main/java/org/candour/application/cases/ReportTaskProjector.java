@@ -1,8 +1,8 @@
 package org.candour.application.cases;
 
 import java.util.Optional;
-import org.candour.application.request.CommandContext;
-import org.candour.application.store.reports.ReportTaskRepository;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.reports.ReportTaskRepository;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.PublicationEvent;
 import org.candour.domain.journal.ReportEvent;

@@ -2,10 +2,10 @@ package org.candour.application.cases;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.command.ReferralCommand;
-import org.candour.application.command.ReviewCommand;
-import org.candour.application.request.CommandContext;
-import org.candour.application.request.PartnershipData;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.PartnershipData;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ReviewEvent;
 

@@ -1,7 +1,7 @@
 package org.candour.application.cases;
 
 import java.util.Map;
-import org.candour.application.command.ScrutinyCommand;
+import org.candour.application.common.command.ScrutinyCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ScrutinyEvent;

@@ -2,9 +2,9 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.RollbackException;
-import org.candour.application.request.CommandContext;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.JournalEvent;
 import org.candour.domain.journal.ProgressEvent;

@@ -2,11 +2,11 @@ package org.candour.application.cases;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.ReviewCommand;
-import org.candour.application.command.RollbackException;
-import org.candour.application.request.CommandContext;
-import org.candour.application.request.RequestContext;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.RequestContext;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.ReviewEvent.CaseSetAside;
 import org.candour.domain.rule.Reason;

@@ -3,7 +3,7 @@ package org.candour.application.meetings;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.request.RequestContext;
+import org.candour.application.common.request.RequestContext;
 import org.candour.domain.journal.AgendaEvent;
 import org.candour.domain.journal.AttendanceEvent;
 import org.candour.domain.journal.JournalEvent;

@@ -3,7 +3,7 @@ package org.candour.application.meetings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.body.Seat;
 import org.candour.domain.framework.Framework;

@@ -5,14 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import org.candour.application.cdi.SingletonBean;
-import org.candour.application.request.Clocks;
-import org.candour.application.request.PartnershipData;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.store.LeaseRepository;
-import org.candour.application.store.PartnershipActivity;
-import org.candour.application.store.PendingWorkRepository;
-import org.candour.application.store.Store;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.request.Clocks;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.PartnershipActivity;
+import org.candour.application.common.store.PendingWorkRepository;
+import org.candour.application.common.store.Store;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

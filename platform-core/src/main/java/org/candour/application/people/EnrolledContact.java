@@ -1,7 +1,7 @@
 package org.candour.application.people;
 
 import java.util.Optional;
-import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.InvitedPerson;
 

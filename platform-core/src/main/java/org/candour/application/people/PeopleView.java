@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.Roster;

@@ -3,16 +3,16 @@ package org.candour.application.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.PolicyDraftCommand;
-import org.candour.application.command.TenantUser;
-import org.candour.application.request.CommandRunner;
-import org.candour.application.request.QueryRunner;
-import org.candour.application.request.ReferenceDataCache;
-import org.candour.application.request.RequestContext;
-import org.candour.application.store.policy.DraftRow;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PolicyDraftCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.policy.DraftRow;
+import org.candour.application.common.store.policy.PolicyText;
 
 /**
  * Manages drafts of a partnership's policy.

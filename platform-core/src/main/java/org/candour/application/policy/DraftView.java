@@ -3,10 +3,10 @@ package org.candour.application.policy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.request.PolicyTextService;
-import org.candour.application.store.policy.DraftRow;
-import org.candour.application.store.policy.PolicyText;
-import org.candour.application.store.policy.RevisionRow;
+import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.store.policy.DraftRow;
+import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 

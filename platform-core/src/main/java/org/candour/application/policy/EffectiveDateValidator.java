@@ -2,7 +2,7 @@ package org.candour.application.policy;
 
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.application.store.policy.DraftRow;
+import org.candour.application.common.store.policy.DraftRow;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.framework.FrameworkHistory;
 import org.candour.domain.rule.Reason;

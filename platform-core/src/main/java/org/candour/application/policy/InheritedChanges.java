@@ -2,7 +2,7 @@ package org.candour.application.policy;
 
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.common.store.policy.ChangedSentence;
 
 /**
  * The changes of a withdrawn version that will still take effect, because another version is based

@@ -3,9 +3,9 @@ package org.candour.application.policy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.store.PartnershipRepository;
-import org.candour.application.store.StoredFramework;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.PartnershipRepository;
+import org.candour.application.common.store.StoredFramework;
+import org.candour.application.common.store.policy.PolicyText;
 
 /**
  * A partnership's latest version, where it derives from a bundled version that is not the newest.

@@ -9,11 +9,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.command.PolicyVersionCommand;
-import org.candour.application.store.StoredFramework;
-import org.candour.application.store.policy.DraftRow;
-import org.candour.application.store.policy.PolicyText;
-import org.candour.application.store.policy.RevisionRow;
+import org.candour.application.common.command.PolicyVersionCommand;
+import org.candour.application.common.store.StoredFramework;
+import org.candour.application.common.store.policy.DraftRow;
+import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.domain.time.LondonTime;
 
 /**

@@ -2,12 +2,12 @@ package org.candour.application.policy;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.TenantUser;
-import org.candour.application.request.BundledUpdate;
-import org.candour.application.request.PolicyTextService;
-import org.candour.application.request.QueryRunner;
-import org.candour.application.store.policy.ChangedSentence;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.BundledUpdate;
+import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.store.policy.ChangedSentence;
+import org.candour.application.common.store.policy.PolicyText;
 
 /**
  * Offers a newer bundled version of a partnership's framework to those who may see drafts.

@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.StoredFramework;
-import org.candour.application.store.policy.ChangedSentence;
-import org.candour.application.store.policy.DraftRow;
-import org.candour.application.store.policy.PolicyText;
-import org.candour.application.store.policy.RevisionRow;
+import org.candour.application.common.store.StoredFramework;
+import org.candour.application.common.store.policy.ChangedSentence;
+import org.candour.application.common.store.policy.DraftRow;
+import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.common.store.policy.RevisionRow;
 
 /**
  * A draft that was set aside, with the details needed to decide whether to keep it.

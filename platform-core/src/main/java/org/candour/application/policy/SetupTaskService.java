@@ -1,10 +1,10 @@
 package org.candour.application.policy;
 
 import java.util.Optional;
-import org.candour.application.command.TenantUser;
-import org.candour.application.request.QueryRunner;
-import org.candour.application.request.RequestContext;
-import org.candour.application.store.admin.ProvisioningRepository;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.admin.ProvisioningRepository;
 import org.candour.proof.ByteString;
 
 /** Tracks the choices that a policy leaves to its partnership, for the business unit. */

@@ -2,8 +2,8 @@ package org.candour.application.policy;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.TenantUser;
-import org.candour.application.request.QueryRunner;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.QueryRunner;
 
 /**
  * Provides the bundled templates to all members of a partnership, for comparing with its policy or

@@ -1,6 +1,6 @@
 package org.candour.application.policy;
 
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 
 /**
  * A bundled template adapted to a partnership. Its name, region and date are filled in, so that a

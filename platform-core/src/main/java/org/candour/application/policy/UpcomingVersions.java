@@ -4,9 +4,9 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.VersionView.Status;
-import org.candour.application.request.PolicyTextService;
-import org.candour.application.store.policy.PolicyText;
 
 /** Analyses how upcoming versions affect each other's changes. */
 record UpcomingVersions(List<VersionView> all, PolicyTextService texts) {

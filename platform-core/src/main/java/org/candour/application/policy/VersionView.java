@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.ProposedVersion;

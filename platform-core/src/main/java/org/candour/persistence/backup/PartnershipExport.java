@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.candour.application.files.FileKeys;
+import org.candour.application.cases.files.FileKeys;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.backup.TableCatalogue.Column;
 import org.candour.persistence.jpa.FailoverDataSource;

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.files.FileKeys;
+import org.candour.application.cases.files.FileKeys;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.candour.proof.SigningKey;

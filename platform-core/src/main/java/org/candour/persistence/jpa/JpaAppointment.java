@@ -9,7 +9,7 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.application.store.AppointmentRow;
+import org.candour.application.common.store.AppointmentRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.jspecify.annotations.Nullable;

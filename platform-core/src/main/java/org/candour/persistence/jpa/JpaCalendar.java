@@ -7,7 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.candour.application.store.StoredCalendar;
+import org.candour.application.common.store.StoredCalendar;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 

@@ -7,7 +7,7 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.util.Locale;
-import org.candour.application.store.policy.DraftRow;
+import org.candour.application.common.store.policy.DraftRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 

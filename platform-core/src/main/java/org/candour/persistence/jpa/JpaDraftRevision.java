@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.store.policy.ChangedSentence;
-import org.candour.application.store.policy.PolicyText;
-import org.candour.application.store.policy.RevisionRow;
+import org.candour.application.common.store.policy.ChangedSentence;
+import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

@@ -8,7 +8,7 @@ import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.time.LocalDate;
-import org.candour.application.store.StoredFramework;
+import org.candour.application.common.store.StoredFramework;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 

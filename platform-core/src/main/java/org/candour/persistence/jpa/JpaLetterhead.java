@@ -4,7 +4,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
-import org.candour.application.store.reports.LetterheadRow;
+import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 

@@ -6,7 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
-import org.candour.application.store.StoredPartnership;
+import org.candour.application.common.store.StoredPartnership;
 import org.candour.domain.tenancy.PartnershipId;
 
 @Entity

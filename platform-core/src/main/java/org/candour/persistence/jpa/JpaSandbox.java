@@ -7,8 +7,8 @@ import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.application.store.admin.SandboxPolicyRef;
-import org.candour.application.store.admin.SandboxRow;
+import org.candour.application.common.store.admin.SandboxPolicyRef;
+import org.candour.application.common.store.admin.SandboxRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.jspecify.annotations.Nullable;
 

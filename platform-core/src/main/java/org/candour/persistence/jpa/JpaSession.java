@@ -7,7 +7,7 @@ import jakarta.persistence.NamedQuery;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.application.auth.SessionRow;
+import org.candour.application.people.auth.SessionRow;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.application.store.webhooks.WebhookRow;
+import org.candour.application.common.store.webhooks.WebhookRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.proof.ByteString;

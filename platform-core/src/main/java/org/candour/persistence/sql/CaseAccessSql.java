@@ -2,8 +2,8 @@ package org.candour.persistence.sql;
 
 import java.util.List;
 import java.util.TreeSet;
-import org.candour.application.store.AccessScope;
-import org.candour.application.store.CaseAccessProjection;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseAccessProjection;
 import org.candour.domain.tenancy.PartnershipId;
 
 /**

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.candour.application.store.Ids;
+import org.candour.application.common.store.Ids;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.AuditEntryRow;

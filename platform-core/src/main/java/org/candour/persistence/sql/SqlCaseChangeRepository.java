@@ -2,10 +2,10 @@ package org.candour.persistence.sql;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.store.AccessScope;
-import org.candour.application.store.CaseChangeRepository;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.ChangedCases;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseChangeRepository;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ChangedCases;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** The JDBC repository for the case change feed. */

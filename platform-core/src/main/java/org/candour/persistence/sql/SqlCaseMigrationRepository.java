@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.casemigration.CaseMigrationRepository;
+import org.candour.application.policy.casemigration.CaseMigrationRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;

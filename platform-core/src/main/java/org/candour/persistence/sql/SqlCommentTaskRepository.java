@@ -2,7 +2,7 @@ package org.candour.persistence.sql;
 
 import java.util.List;
 import java.util.Set;
-import org.candour.application.store.documents.CommentTaskRepository;
+import org.candour.application.common.store.documents.CommentTaskRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

@@ -2,8 +2,8 @@ package org.candour.persistence.sql;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.store.ConfirmationRepository;
-import org.candour.application.store.UnconfirmedAttendanceRow;
+import org.candour.application.common.store.ConfirmationRepository;
+import org.candour.application.common.store.UnconfirmedAttendanceRow;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;

@@ -1,8 +1,8 @@
 package org.candour.persistence.sql;
 
 import java.util.List;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.disclosure.DisclosureRepository;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** The SQL implementation of {@link DisclosureRepository}. */

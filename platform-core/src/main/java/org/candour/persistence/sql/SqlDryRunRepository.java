@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.candour.application.casemigration.DryRunRepository;
+import org.candour.application.policy.casemigration.DryRunRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.persistence.jpa.SqlTimestamps;

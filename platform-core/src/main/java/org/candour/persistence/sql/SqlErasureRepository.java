@@ -2,10 +2,10 @@ package org.candour.persistence.sql;
 
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.store.erasure.ErasureRepository;
-import org.candour.application.store.minutes.MinutesTextRow;
-import org.candour.application.store.notes.OwnNoteRow;
-import org.candour.application.store.returns.ReturnKey;
+import org.candour.application.common.store.erasure.ErasureRepository;
+import org.candour.application.common.store.minutes.MinutesTextRow;
+import org.candour.application.common.store.notes.OwnNoteRow;
+import org.candour.application.common.store.returns.ReturnKey;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
 

@@ -5,8 +5,8 @@ import java.sql.SQLNonTransientConnectionException;
 import java.sql.SQLTransientConnectionException;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.store.DatabaseUnavailableException;
-import org.candour.application.store.WriteConflictException;
+import org.candour.application.common.store.DatabaseUnavailableException;
+import org.candour.application.common.store.WriteConflictException;
 
 /**
  * An unchecked wrapper for a database error. This is the only place that classifies errors as write

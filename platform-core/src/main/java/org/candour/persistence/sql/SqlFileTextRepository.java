@@ -4,7 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.files.FileTextRepository;
+import org.candour.application.common.store.files.FileTextRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 

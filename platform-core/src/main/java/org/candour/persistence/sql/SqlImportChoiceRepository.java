@@ -3,7 +3,7 @@ package org.candour.persistence.sql;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.application.store.imports.ImportChoiceRepository;
+import org.candour.application.common.store.imports.ImportChoiceRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** The SQL implementation of {@link ImportChoiceRepository}. */

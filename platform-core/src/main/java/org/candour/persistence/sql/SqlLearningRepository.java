@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.store.AccessScope;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.learning.FindingRow;
-import org.candour.application.store.learning.LearningRepository;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.learning.FindingRow;
+import org.candour.application.common.store.learning.LearningRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** The JDBC repository for the projections of findings, bulletins and learning events. */

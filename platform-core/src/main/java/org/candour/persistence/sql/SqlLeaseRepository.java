@@ -3,7 +3,7 @@ package org.candour.persistence.sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.store.LeaseRepository;
+import org.candour.application.common.store.LeaseRepository;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlLeaseRepository(Sql sql) implements LeaseRepository {

@@ -2,9 +2,9 @@ package org.candour.persistence.sql;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.store.AccessScope;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.matters.MatterRepository;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.matters.MatterRepository;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** The JDBC repository for matters. */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.store.PartnershipActivity;
-import org.candour.application.store.PendingWorkRepository;
+import org.candour.application.common.store.PartnershipActivity;
+import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
 

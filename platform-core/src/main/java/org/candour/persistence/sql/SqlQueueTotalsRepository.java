@@ -2,7 +2,7 @@ package org.candour.persistence.sql;
 
 import java.util.List;
 import java.util.Map;
-import org.candour.application.store.QueueTotalsRepository;
+import org.candour.application.common.store.QueueTotalsRepository;
 
 /**
  * Counts waiting and failed work across partnerships, using each table's (partnership, state)

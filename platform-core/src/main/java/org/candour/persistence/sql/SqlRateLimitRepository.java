@@ -3,7 +3,7 @@ package org.candour.persistence.sql;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.RateLimitRepository;
+import org.candour.application.common.store.RateLimitRepository;
 import org.candour.proof.ByteString;
 
 /**

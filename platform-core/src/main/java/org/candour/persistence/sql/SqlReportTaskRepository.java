@@ -2,7 +2,7 @@ package org.candour.persistence.sql;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.reports.ReportTaskRepository;
+import org.candour.application.common.store.reports.ReportTaskRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

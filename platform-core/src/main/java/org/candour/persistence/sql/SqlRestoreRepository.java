@@ -3,7 +3,7 @@ package org.candour.persistence.sql;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.admin.RestoreRepository;
+import org.candour.application.common.store.admin.RestoreRepository;
 import org.candour.persistence.jpa.SqlTimestamps;
 
 public record SqlRestoreRepository(Sql sql) implements RestoreRepository {

@@ -3,10 +3,10 @@ package org.candour.persistence.sql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.candour.application.search.SearchRepository;
-import org.candour.application.store.AccessScope;
-import org.candour.application.store.minutes.MinutesTextRow;
-import org.candour.application.store.notes.OwnNoteRow;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.minutes.MinutesTextRow;
+import org.candour.application.common.store.notes.OwnNoteRow;
+import org.candour.application.work.search.SearchRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

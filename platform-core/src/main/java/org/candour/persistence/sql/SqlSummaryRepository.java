@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.candour.application.store.AccessScope;
-import org.candour.application.store.CaseAccessProjection;
-import org.candour.application.store.CaseRow;
-import org.candour.application.store.summary.SummaryRepository;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.summary.SummaryRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.engine.summary.CaseSummary;
 

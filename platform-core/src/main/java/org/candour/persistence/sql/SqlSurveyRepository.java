@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.store.learning.SurveyRepository;
+import org.candour.application.common.store.learning.SurveyRepository;
 import org.candour.domain.learning.SurveyAudience;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.audittrail.TreeHeadRepository;
+import org.candour.application.records.audittrail.TreeHeadRepository;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.persistence.jpa.SqlTimestamps;
 import org.candour.proof.ByteString;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.command.SealedTypes;
+import org.candour.application.common.command.SealedTypes;
 import org.candour.domain.journal.JournalEvent;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.candour.application.store.files.FileStoreUnavailableException;
+import org.candour.application.common.store.files.FileStoreUnavailableException;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.proof.ByteString;
 import org.junit.jupiter.api.AfterEach;

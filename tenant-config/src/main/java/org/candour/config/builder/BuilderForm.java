@@ -67,7 +67,8 @@ public abstract class BuilderForm {
     Matcher step = STEP.matcher(path);
     Matcher topLevel = TOP_LEVEL.matcher(path);
     if (step.matches() && (step.group(2) == null ? exists.test(parent) : exists.test(path))) {
-      return Optional.of(new StepForm(policy, step.group(1), Objects.toString(step.group(2), "")));
+      return Optional.of(
+          new PathwayStepForm(policy, step.group(1), Objects.toString(step.group(2), "")));
     } else if (QUESTIONS.matcher(path).matches() && exists.test(parent)) {
       return Optional.of(new QuestionsForm(policy, parent));
     } else if (path.matches("reviews\\.[^.]+\\.tests") && exists.test(parent)) {

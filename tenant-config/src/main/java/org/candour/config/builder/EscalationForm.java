@@ -196,7 +196,7 @@ final class EscalationForm extends BuilderForm {
           .orElseGet(() -> document.add("outside", "line managers", MANAGERS));
     }
     return who.equals(NEW_ROLE)
-        ? Parties.add(entries, document, source, row.field("name"), "posts")
+        ? PartyChoices.add(entries, document, source, row.field("name"), "posts")
         : who;
   }
 }

@@ -186,7 +186,8 @@ final class PanelForm extends BuilderForm {
   @Override
   String apply(Entries entries, PolicyDocument document) {
     String name =
-        entries.name("name", "Enter the name of the panel or group", Parties.namesExcept(root, id));
+        entries.name(
+            "name", "Enter the name of the panel or group", PartyChoices.namesExcept(root, id));
     String panelId = id.isEmpty() ? document.add("bodies", name, Node.empty()) : id;
     Node changed = document.open("bodies").open(panelId).set("name", name);
     if (id.isEmpty()) {
@@ -332,7 +333,7 @@ final class PanelForm extends BuilderForm {
 
   private String role(Entries entries, PolicyDocument document, String field) {
     return entries.is(field, NEW_ROLE)
-        ? Parties.add(entries, document, source, field + "-new", "posts")
+        ? PartyChoices.add(entries, document, source, field + "-new", "posts")
         : entries.text(field);
   }
 

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.candour.application.files.FileKind;
+import org.candour.application.cases.files.FileKind;
 import org.candour.config.error.NonTextFormat;
 import org.candour.document.office.OfficeFile;
 import org.candour.document.office.OfficeFormat;

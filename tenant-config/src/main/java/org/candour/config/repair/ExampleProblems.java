@@ -1,7 +1,7 @@
 package org.candour.config.repair;
 
 import java.util.List;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.example.ExampleResult;
 import org.candour.config.example.ExampleSuite;

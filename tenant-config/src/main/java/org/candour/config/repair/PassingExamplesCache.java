@@ -2,7 +2,7 @@ package org.candour.config.repair;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.edit.ReleaseMetadata;
 import org.candour.domain.framework.Framework;
 import org.candour.proof.ByteString;

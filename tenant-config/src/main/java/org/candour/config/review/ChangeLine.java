@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.candour.application.casemigration.LiveCaseEffects;
+import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.engine.dryrun.CaseDifference;
 
 /**

@@ -3,7 +3,7 @@ package org.candour.config.review;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.candour.application.casemigration.LiveCaseEffects;
+import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.UploadContext;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.ParsedDraft;

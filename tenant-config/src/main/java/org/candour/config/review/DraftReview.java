@@ -2,7 +2,7 @@ package org.candour.config.review;
 
 import java.time.LocalDate;
 import java.util.Map;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.UploadContext;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.repair.ExampleProblems;

@@ -10,7 +10,7 @@ import static org.candour.config.review.Drafts.put;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.form.ReviewCopy;

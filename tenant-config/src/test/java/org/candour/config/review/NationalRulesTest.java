@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.PolicyFixtures;
 import org.candour.config.form.ParsedDraft;

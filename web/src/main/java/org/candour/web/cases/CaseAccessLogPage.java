@@ -1,7 +1,7 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import org.candour.application.request.ListRows;
+import org.candour.application.common.request.ListRows;
 import org.candour.domain.time.AtInstant;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;

@@ -2,15 +2,15 @@ package org.candour.web.cases;
 
 import java.util.Collection;
 import java.util.List;
-import org.candour.application.journal.JournalWriter;
-import org.candour.application.request.Caller;
-import org.candour.application.request.PrimaryRole;
-import org.candour.application.store.progress.ReviewFilter;
-import org.candour.application.worklist.CaseListFilter;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.store.progress.ReviewFilter;
+import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.engine.progress.ProgressOptions;
 import org.candour.web.common.Urls;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.Question.Pick;
 
 /** View model of the case list's filters. Their options come from the framework in force. */
 public record CaseListFilters(

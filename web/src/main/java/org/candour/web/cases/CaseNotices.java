@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
-import org.candour.application.returns.Respondents;
+import org.candour.application.cases.returns.Respondents;
 import org.candour.domain.pathway.ReviewDocument;
 import org.candour.domain.rule.Sentence;
 import org.candour.engine.assessment.ReviewStatus;

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.tenancy.PersonId;

@@ -9,20 +9,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.CaseCommand;
+import org.candour.application.common.command.CaseCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.Option;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormAnswers;
-import org.candour.web.form.FormData;
-import org.candour.web.form.FormMerge;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormMerge;
+import org.candour.web.common.form.Question;
 
 /**
  * A short form whose answers make one command on a case. Each field's id is also the name that the

@@ -6,10 +6,10 @@ import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 
 /**
  * Shows a {@link CommandForm} and submits it.

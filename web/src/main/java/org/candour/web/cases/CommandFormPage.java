@@ -1,9 +1,9 @@
 package org.candour.web.cases;
 
 import java.util.List;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of a {@link CommandForm}.

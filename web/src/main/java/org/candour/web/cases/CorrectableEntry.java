@@ -2,7 +2,7 @@ package org.candour.web.cases;
 
 import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.journal.AuditEvent;
 import org.candour.domain.journal.CaseMigrationEvent;
 import org.candour.domain.journal.CommissionEvent;

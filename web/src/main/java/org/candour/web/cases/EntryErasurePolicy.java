@@ -1,7 +1,7 @@
 package org.candour.web.cases;
 
 import org.candour.application.cases.CaseView;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.web.common.Urls;

@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.audittrail.CaseExportService;
+import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.PageCallerResolver;

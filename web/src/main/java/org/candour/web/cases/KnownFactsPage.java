@@ -3,7 +3,7 @@ package org.candour.web.cases;
 import java.util.List;
 import org.candour.application.cases.CaseView;
 import org.candour.domain.form.Field;
-import org.candour.web.form.AnswerLine;
+import org.candour.web.common.form.AnswerLine;
 
 /**
  * View model of a case's known facts and the results of its reviews' tests.

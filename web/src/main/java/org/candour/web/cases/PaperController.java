@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.Casework;
 import org.candour.application.cases.PaperView;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.http.Heavy;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageCallerResolver;

@@ -11,7 +11,7 @@ import org.candour.engine.access.MergedTable;
 import org.candour.engine.access.PaperSource;
 import org.candour.engine.access.PaperStatus;
 import org.candour.engine.text.FrameworkNames;
-import org.candour.web.form.AnswerLine;
+import org.candour.web.common.form.AnswerLine;
 
 /**
  * View model of a paper.

@@ -10,8 +10,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.cases.CaseView;
-import org.candour.application.request.Caller;
-import org.candour.application.store.ReadKind;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.ReadKind;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 

@@ -2,7 +2,7 @@ package org.candour.web.common;
 
 import java.security.Principal;
 import org.candour.application.PartnershipService;
-import org.candour.application.command.TenantUser;
+import org.candour.application.common.command.TenantUser;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

@@ -2,7 +2,7 @@ package org.candour.web.common;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 
 /**
  * Builds the main menu for a user's role. Sections that a role rarely needs are linked from the

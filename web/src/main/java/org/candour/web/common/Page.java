@@ -1,8 +1,8 @@
 package org.candour.web.common;
 
 import java.util.List;
-import org.candour.application.request.Caller;
-import org.candour.application.request.PrimaryRole;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.PrimaryRole;
 
 /**
  * View model for the layout shared by all pages. Absent texts are empty strings.

@@ -7,10 +7,10 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.TenantUser;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.ReadKind;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.request.Caller;
-import org.candour.application.store.ReadKind;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.Instant;
 import java.time.InstantSource;
-import org.candour.web.sandbox.note.SandboxBanner;
+import org.candour.web.people.sandbox.note.SandboxBanner;
 
 /**
  * Supplies the current time for overdue markers in lists and for the session countdown. Case pages

@@ -1,7 +1,7 @@
 package org.candour.web.common;
 
 import java.util.List;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 
 /** Links to the partnership's pages that a user can use but that their menu omits. */
 public final class PartnershipLinks {

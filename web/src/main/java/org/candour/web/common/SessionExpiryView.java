@@ -4,8 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.candour.application.auth.SessionLimits;
-import org.candour.application.auth.SessionState;
+import org.candour.application.people.auth.SessionLimits;
+import org.candour.application.people.auth.SessionState;
 import org.candour.domain.time.LondonTime;
 
 /**

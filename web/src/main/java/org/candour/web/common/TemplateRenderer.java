@@ -10,7 +10,7 @@ import java.util.Properties;
 import org.apache.velocity.VelocityContext;
 import org.apache.velocity.app.VelocityEngine;
 import org.candour.http.DemoSignIns;
-import org.candour.web.sandbox.note.SandboxBanner;
+import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,23 +15,23 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.NewMeetingCommand;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.TenantUser;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewMeetingCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
 
 /** Puts a review's decision on the agenda of an existing or a new meeting. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/plan-meeting")

@@ -10,10 +10,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.AgendaCommand;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows.MeetingRow;
 import org.candour.application.meetings.Challenge;
-import org.candour.application.request.Caller;
-import org.candour.application.request.ListRows.MeetingRow;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.Step;
@@ -25,12 +25,12 @@ import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.meetings.MeetingDetails;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Parts;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Parts;
 
 /** The form that chooses or schedules the meeting at which a body takes a review's decision. */
 record AgendaForm(

@@ -3,8 +3,8 @@ package org.candour.web.meetings;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.request.Caller;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.quorum.QuorumVerdict;
@@ -18,7 +18,7 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * One agenda item, with its quorum as text and as a seat diagram.

@@ -1,9 +1,9 @@
 package org.candour.web.meetings;
 
 import java.util.List;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Question.Parts;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Question.Parts;
 
 /**
  * View model of the form that sets the meeting for a decision.

@@ -15,18 +15,18 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.Casework;
-import org.candour.application.command.AttendanceCommand;
-import org.candour.application.command.MeetingCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.request.Caller;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 
 /** Withdraws an arrival recorded by mistake, after showing the decisions that depend on it. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/arrivals/{place: \\d{1,9}}/withdraw")

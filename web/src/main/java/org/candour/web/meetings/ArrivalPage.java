@@ -1,7 +1,7 @@
 package org.candour.web.meetings;
 
 import java.util.List;
-import org.candour.web.form.ErrorSummary;
+import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of the confirmation for withdrawing an arrival.

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.command.AttendanceCommand;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.MeetingCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MeetingView.Candidate;
 import org.candour.domain.body.AttendanceClass;
@@ -14,8 +14,8 @@ import org.candour.domain.body.Attendee;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /**
  * The submitted attendance of a meeting. It is compared with the recorded attendance to derive the

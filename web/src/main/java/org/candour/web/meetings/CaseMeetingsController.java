@@ -10,11 +10,11 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.cases.CaseView;
-import org.candour.application.packs.PackService;
-import org.candour.application.packs.PackTarget;
-import org.candour.application.request.Caller;
-import org.candour.web.access.DeclarationLinks;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.packs.PackService;
+import org.candour.application.meetings.packs.PackTarget;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.access.DeclarationLinks;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 

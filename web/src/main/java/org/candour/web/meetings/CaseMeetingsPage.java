@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import org.candour.application.cases.CaseView;
-import org.candour.application.packs.PackStatus;
+import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.MeetingBooking;

@@ -6,8 +6,8 @@ import org.candour.application.meetings.MeetingView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /**
  * Shows who chairs a meeting and who may take the chair.

@@ -2,8 +2,8 @@ package org.candour.web.meetings;
 
 import java.util.List;
 import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.Challenge;
-import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.Offer.Act;
 import org.candour.web.cases.CaseHeader;

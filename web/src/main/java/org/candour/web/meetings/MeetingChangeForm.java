@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.command.MeetingCommand;
-import org.candour.application.command.ScheduleCommand;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Parts;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Parts;
 
 /** The form that reschedules or cancels a meeting. */
 record MeetingChangeForm(Kind kind, MeetingView view, FormData formData) {

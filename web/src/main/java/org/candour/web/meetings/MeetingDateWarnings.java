@@ -3,7 +3,7 @@ package org.candour.web.meetings;
 import java.util.List;
 import java.util.Optional;
 import org.candour.domain.time.EventTime;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 
 /**
  * The warnings about a proposed meeting date. Submitting the same date again confirms it.

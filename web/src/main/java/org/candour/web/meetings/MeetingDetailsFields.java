@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.MeetingCommand;
-import org.candour.application.command.ScheduleCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.form.FieldKind;
 import org.candour.engine.meetings.JoiningLink;
 import org.candour.engine.meetings.MeetingDetails;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Pick;
 
 /** The form fields for a meeting's venue, length and joining link. */
 public record MeetingDetailsFields(

@@ -15,7 +15,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
@@ -24,9 +24,9 @@ import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 
 /** Lists the meetings of a partnership's bodies, and schedules new ones. */
 @Path("p/{partnership}/meetings")

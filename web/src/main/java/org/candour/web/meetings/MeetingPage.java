@@ -1,14 +1,14 @@
 package org.candour.web.meetings;
 
 import java.util.List;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.MeetingView;
-import org.candour.application.request.Caller;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Question.Pick;
 import org.candour.web.meetings.bodies.BodyPage;
 
 /**

@@ -1,7 +1,7 @@
 package org.candour.web.meetings;
 
-import org.candour.application.packs.PackStatus;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.packs.PackStatus;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
 

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.command.MeetingCommand;
-import org.candour.application.command.ScheduleCommand;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.ScheduleCommand;
 import org.candour.application.meetings.MeetingView;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.Invitees.Invitee;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * Shows the replies to a meeting's invitations, and its venue, length and joining link.

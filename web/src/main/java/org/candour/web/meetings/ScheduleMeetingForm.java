@@ -8,19 +8,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.candour.application.Casework;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.request.Caller;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.body.MeetingMode;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.EventTime;
 import org.candour.engine.meetings.MeetingDetails;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Parts;
+import org.candour.web.common.form.Question.Pick;
 
 /** The form that schedules a meeting of a body. */
 record ScheduleMeetingForm(FormData formData, Caller caller) {

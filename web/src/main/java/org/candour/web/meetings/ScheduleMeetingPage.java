@@ -1,9 +1,9 @@
 package org.candour.web.meetings;
 
 import java.util.List;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Question.Parts;
+import org.candour.web.common.form.Question.Pick;
 
 /** View model of the form that schedules a meeting. */
 public record ScheduleMeetingPage(

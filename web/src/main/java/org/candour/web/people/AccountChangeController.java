@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.candour.application.Casework;
-import org.candour.application.command.InvitationCommand;
+import org.candour.application.common.command.InvitationCommand;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 import org.eclipse.microprofile.config.Config;
 
 /** Lets the business unit send a person a link that moves them to a new account. */

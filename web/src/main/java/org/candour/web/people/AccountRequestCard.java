@@ -2,8 +2,8 @@ package org.candour.web.people;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.people.WorkEmailAddress;

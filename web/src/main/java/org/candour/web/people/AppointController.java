@@ -4,9 +4,9 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
 import java.util.Optional;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 
 /** Appoints a person who is already known to the partnership. */
 @Path("p/{partnership}/people/appoint")

@@ -13,7 +13,7 @@ import org.candour.domain.body.appointment.HoldsSeat;
 import org.candour.domain.body.appointment.WorksFor;
 import org.candour.domain.criteria.SearchNormaliser;
 import org.candour.domain.framework.Framework;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * The searchable list of roles to which a person can be appointed. Seats that come with a post are

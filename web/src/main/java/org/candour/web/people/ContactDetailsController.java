@@ -16,15 +16,15 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 
 /** Edits a person's contact details, for the person themself and for users who manage people. */
 @Path("p/{partnership}/people/reach")

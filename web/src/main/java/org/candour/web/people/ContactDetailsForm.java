@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.PersonCommand;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.body.appointment.Appointment;
 import org.candour.domain.body.appointment.CoverPeriod;
 import org.candour.domain.journal.PersonEvent.HowToReach;
@@ -16,12 +16,12 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ContactDetails;
 import org.candour.engine.text.NameComparator;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Parts;
+import org.candour.web.common.form.Question.Pick;
 
 /** The form for a person's telephone number and who covers for them. */
 record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormData formData) {

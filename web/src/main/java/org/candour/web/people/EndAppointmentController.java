@@ -15,20 +15,20 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormStage;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.FormStage;
-import org.candour.web.form.OutcomePage;
 
 /** Ends an appointment, immediately or on a given date. */
 @Path("p/{partnership}/people/end/{appointment: [0-9a-z]{1,26}}")

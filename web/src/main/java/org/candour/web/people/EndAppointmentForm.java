@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.command.AppointmentCommand;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded.Because;
@@ -17,13 +17,13 @@ import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.text.PartnershipEntryFormatter;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Parts;
+import org.candour.web.common.form.Question.Pick;
 
 /** The form that ends an appointment. */
 record EndAppointmentForm(

@@ -1,11 +1,11 @@
 package org.candour.web.people;
 
 import java.util.List;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FormData.HiddenField;
-import org.candour.web.form.Question.Parts;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormData.HiddenField;
+import org.candour.web.common.form.Question.Parts;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * View model of the form and preview for ending an appointment.

@@ -1,7 +1,7 @@
 package org.candour.web.people;
 
 import jakarta.servlet.http.HttpServletRequest;
-import org.candour.application.crypto.IssuedInvitationLink;
+import org.candour.application.common.crypto.IssuedInvitationLink;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.PublicUrl;
 

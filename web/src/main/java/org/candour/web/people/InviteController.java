@@ -7,10 +7,10 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.LocalDate;
 import java.util.Optional;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 
 /** Invites a new person, with the appointment that they will hold once they accept. */
 @Path("p/{partnership}/people/invite")

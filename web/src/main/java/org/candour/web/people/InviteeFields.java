@@ -3,9 +3,9 @@ package org.candour.web.people;
 import java.util.ArrayList;
 import java.util.List;
 import org.candour.engine.people.WorkEmailAddress;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /** The form fields that describe the person to invite. */
 record InviteeFields(FormData formData) {

@@ -1,9 +1,9 @@
 package org.candour.web.people;
 
 import java.util.List;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
-import org.candour.application.request.ListRows;
 import org.candour.web.cases.CaseAccessLogPage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Pager;

@@ -15,18 +15,18 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.command.InvitationCommand;
-import org.candour.application.command.PeopleCommand;
+import org.candour.application.common.command.InvitationCommand;
+import org.candour.application.common.command.PeopleCommand;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 import org.eclipse.microprofile.config.Config;
 
 /**

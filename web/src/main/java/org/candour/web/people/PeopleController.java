@@ -17,17 +17,17 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.audittrail.PeopleHistory;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
-import org.candour.application.request.ListRows;
+import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.jspecify.annotations.Nullable;
 
 /** Shows a partnership's people, the seats of its bodies, and its own journal. */

@@ -3,8 +3,8 @@ package org.candour.web.people;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
+import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.InvitationEvent.AccountConfirmationRequested;
 import org.candour.domain.journal.JournalEntry;
@@ -15,9 +15,9 @@ import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.AccountRequest;
 import org.candour.engine.text.PartnershipEntryFormatter;
 import org.candour.web.cases.EntryErasurePolicy;
-import org.candour.web.erasure.ErasureForm;
-import org.candour.web.erasure.ErasureForm.Answer;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
+import org.candour.web.records.erasure.ErasureForm;
+import org.candour.web.records.erasure.ErasureForm.Answer;
 
 /** Determines what can be erased from a partnership's journal: names, declarations and reasons. */
 record PeopleErasure(PeopleHistory history, Caller caller) {

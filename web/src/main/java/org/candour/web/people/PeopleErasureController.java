@@ -6,16 +6,16 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.ErasureCommand;
-import org.candour.application.command.Outcome;
-import org.candour.application.erasure.ErasureScope;
-import org.candour.application.request.Caller;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
+import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.records.erasure.ErasureScope;
 import org.candour.web.common.Page;
-import org.candour.web.erasure.AbstractErasureController;
-import org.candour.web.erasure.ErasureForm;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
+import org.candour.web.records.erasure.AbstractErasureController;
+import org.candour.web.records.erasure.ErasureForm;
 
 /** Erases a name, a declaration or a reason from the partnership's own journal. */
 @Path("p/{partnership}/people/erase/{place: \\d{1,9}}")

@@ -2,8 +2,8 @@ package org.candour.web.people;
 
 import java.util.Comparator;
 import java.util.List;
-import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
+import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.engine.text.NameComparator;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
 
 /**
  * View model of a partnership's people, split into those with a current appointment and the rest.

@@ -2,8 +2,8 @@ package org.candour.web.people;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;

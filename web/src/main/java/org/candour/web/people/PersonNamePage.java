@@ -1,6 +1,6 @@
 package org.candour.web.people;
 
-import org.candour.web.form.ErrorSummary;
+import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of the form and preview for a person's name.

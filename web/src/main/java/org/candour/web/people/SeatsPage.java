@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.candour.application.common.request.Caller;
 import org.candour.application.people.PeopleView;
-import org.candour.application.request.Caller;
 import org.candour.domain.body.Body;
 import org.candour.domain.body.Seat;
 import org.candour.domain.body.appointment.Deputises;
@@ -19,10 +19,10 @@ import org.candour.engine.people.AppointmentStatus;
 import org.candour.engine.people.InvitedPerson;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Parts;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Parts;
 
 /**
  * View model of every body's seats on a date: holders, deputies and vacancies.

@@ -15,9 +15,9 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.Casework;
-import org.candour.application.audittrail.PeopleHistory;
-import org.candour.application.command.AppointmentCommand;
-import org.candour.application.request.Caller;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
 import org.candour.domain.journal.AppointmentEvent.Appointed;
@@ -27,12 +27,12 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
 
 /** Withdraws an appointment entry that was made by mistake. */
 @Path("p/{partnership}/people/withdraw/{place: \\d{1,9}}")

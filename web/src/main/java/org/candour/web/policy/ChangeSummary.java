@@ -2,7 +2,7 @@ package org.candour.web.policy;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.casemigration.LiveCaseEffects;
+import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.Departure;
 import org.candour.config.review.DraftComparison;

@@ -4,7 +4,7 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.application.store.policy.DraftRow;
+import org.candour.application.common.store.policy.DraftRow;
 
 /**
  * Encodes the draft revision that a form or file was based on. The token includes part of the draft

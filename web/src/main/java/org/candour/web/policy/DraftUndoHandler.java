@@ -7,19 +7,19 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Function;
 import org.candour.application.Casework;
-import org.candour.application.command.Outcome;
-import org.candour.application.command.PolicyDraftCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PolicyDraftCommand;
+import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftView;
-import org.candour.application.request.Caller;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 
 /** Undoes a change to the draft, asking first if the same sections have been changed since. */
 @ApplicationScoped

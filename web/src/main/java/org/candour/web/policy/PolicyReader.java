@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyTopic;
 import org.candour.domain.framework.Framework;

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.organisations.Contact;
-import org.candour.application.request.Caller;
-import org.candour.application.returns.Respondents;
+import org.candour.application.cases.returns.Respondents;
+import org.candour.application.common.request.Caller;
+import org.candour.application.people.organisations.OrganisationContact;
 import org.candour.domain.journal.AgencyEvent;
 import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.tenancy.PersonId;
@@ -25,7 +25,7 @@ import org.candour.web.StepStatusFixtures;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.overview.CaseOverviewBuilder;
 import org.candour.web.cases.overview.CasePage;
-import org.candour.web.returns.ReturnsPageBuilder;
+import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +38,8 @@ class CaseOverviewTest {
 
   /** Gives the first agency a contact, whom only the business unit is told about. */
   private static ReturnsPageBuilder returns(CaseView view) {
-    Contact contact =
-        new Contact(
+    OrganisationContact contact =
+        new OrganisationContact(
             new PersonId("priya"),
             "Priya Nair",
             Optional.of("priya@example.org"),

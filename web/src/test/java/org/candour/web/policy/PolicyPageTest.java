@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.config.BundledFrameworks;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;

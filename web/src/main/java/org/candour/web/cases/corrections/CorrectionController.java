@@ -18,19 +18,19 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormStage;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.FormStage;
-import org.candour.web.form.OutcomePage;
 
 /**
  * Corrects one entry of a case in three stages: choose what was wrong, enter the new value, and

@@ -1,10 +1,10 @@
 package org.candour.web.cases.corrections;
 
 import java.util.List;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FormData.HiddenField;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormData.HiddenField;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of the three stages of a correction.

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.ReviewCommand;
+import org.candour.application.common.command.ReviewCommand;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /**
  * The submitted form that marks a case as opened by mistake and names any case that it duplicates.

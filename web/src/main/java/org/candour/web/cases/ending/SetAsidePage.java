@@ -1,10 +1,10 @@
 package org.candour.web.cases.ending;
 
 import java.util.List;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FormData.HiddenField;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormData.HiddenField;
 
 /**
  * View model of the form and preview for closing a case that was opened by mistake.

@@ -27,10 +27,10 @@ import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StageView;
 import org.candour.web.cases.ToDo;
 import org.candour.web.cases.ToDoListBuilder;
+import org.candour.web.cases.family.FamilyCard;
+import org.candour.web.cases.returns.ReturnsPage;
+import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.common.Urls;
-import org.candour.web.family.FamilyCard;
-import org.candour.web.returns.ReturnsPage;
-import org.candour.web.returns.ReturnsPageBuilder;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the case overview. */

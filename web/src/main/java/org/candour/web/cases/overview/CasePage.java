@@ -9,9 +9,9 @@ import org.candour.web.cases.MeetingLine;
 import org.candour.web.cases.OverviewTask;
 import org.candour.web.cases.ReferralSummary;
 import org.candour.web.cases.StageView;
+import org.candour.web.cases.family.FamilyCard;
+import org.candour.web.cases.returns.ReturnsPage;
 import org.candour.web.common.Link;
-import org.candour.web.family.FamilyCard;
-import org.candour.web.returns.ReturnsPage;
 
 /**
  * View model of the case overview. It shows one review at a time. A list of at most one element

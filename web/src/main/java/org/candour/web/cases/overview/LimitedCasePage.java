@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.home.BusinessUnitContact;
-import org.candour.application.request.Caller;
-import org.candour.application.returns.ReturnView;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.request.Caller;
+import org.candour.application.work.home.BusinessUnitContact;
 import org.candour.domain.criteria.CaseSubject;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.JournalEntry;
@@ -38,8 +38,8 @@ import org.candour.web.common.Badge;
 import org.candour.web.common.ContactCard;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.web.documents.DocumentUrls;
-import org.candour.web.form.AnswerLine;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.reviews.documents.DocumentUrls;
 
 /**
  * The case page for a person who reads no review in full, such as an agency contact: what is asked

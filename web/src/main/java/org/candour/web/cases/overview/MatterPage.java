@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.cases.CaseView;
-import org.candour.application.matters.MatterView;
-import org.candour.application.request.Caller;
+import org.candour.application.cases.matters.MatterView;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.CaseReferences;
 import org.candour.domain.form.Field;
@@ -17,7 +17,7 @@ import org.candour.engine.assessment.MatterAnswers;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.web.form.AnswerLine;
+import org.candour.web.common.form.AnswerLine;
 
 /**
  * View model of a matter's own page.

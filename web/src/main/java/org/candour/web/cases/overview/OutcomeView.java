@@ -14,7 +14,7 @@ import org.candour.engine.progress.ReviewOutcome;
 import org.candour.web.cases.DependentSteps;
 import org.candour.web.common.Link;
 import org.candour.web.common.Urls;
-import org.candour.web.reports.ReportSummary;
+import org.candour.web.reviews.reports.ReportSummary;
 
 /**
  * The decision, at the top of the case overview.

@@ -25,9 +25,9 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.OverviewTask;
 import org.candour.web.cases.ToDo;
 import org.candour.web.cases.ToDoListBuilder;
+import org.candour.web.cases.returns.ReturnUrls;
 import org.candour.web.common.Urls;
-import org.candour.web.reports.ReportSummary;
-import org.candour.web.returns.ReturnUrls;
+import org.candour.web.reviews.reports.ReportSummary;
 
 /** Lists the open tasks of one review as its reader meets them: their own, and other people's. */
 record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -30,11 +30,11 @@ import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormStage;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.FormStage;
-import org.candour.web.form.OutcomePage;
 
 /** Refers an existing case for another review. Facts that are already known are not asked again. */
 @Path("p/{partnership}/cases/{reference}/reviews/open")

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.request.Caller;
-import org.candour.application.request.ListRows;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
@@ -36,11 +36,11 @@ import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormStage;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.FormStage;
-import org.candour.web.form.OutcomePage;
 
 /**
  * Refers a new case: choose the review type, fill in the form that the framework defines, check it

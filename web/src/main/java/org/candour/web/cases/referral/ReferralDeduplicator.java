@@ -6,14 +6,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.CommandOptions;
+import org.candour.application.common.command.CommandOptions;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent.ReviewOpened;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FormData;
 
 /**
  * Deduplicates referrals. An identical referral sent from the same browser on the same day (after

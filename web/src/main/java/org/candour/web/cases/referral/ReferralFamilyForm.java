@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.candour.application.command.ReferralCommand;
+import org.candour.application.common.command.ReferralCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -21,12 +21,12 @@ import org.candour.domain.time.PartialDate;
 import org.candour.engine.family.Family;
 import org.candour.engine.family.FamilyFields;
 import org.candour.engine.family.FamilyMember;
-import org.candour.web.family.FamilyQuestions;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormAnswers;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question;
+import org.candour.web.cases.family.FamilyQuestions;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
 
 /**
  * The family and household on a referral form. Each relative is described by their relationship to

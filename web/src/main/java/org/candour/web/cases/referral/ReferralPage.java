@@ -3,11 +3,11 @@ package org.candour.web.cases.referral;
 import java.util.List;
 import java.util.Map;
 import org.candour.web.common.ReasonView;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FormData.HiddenField;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormData.HiddenField;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of the referral form and its preview.

@@ -3,7 +3,7 @@ package org.candour.web.cases.referral;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;

@@ -3,13 +3,13 @@ package org.candour.web.cases.steps;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.cases.CaseView;
-import org.candour.application.reports.ReviewRecord;
+import org.candour.application.reviews.reports.ReviewRecord;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.StepGuard;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
-import org.candour.web.form.AnswerLine;
+import org.candour.web.common.form.AnswerLine;
 
 /**
  * A decision or recommendation that a later step responds to, as far as the reader may see it.

@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.rule.Reason;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.DateWarnings;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormAnswers;
-import org.candour.web.form.FormData;
-import org.candour.web.form.FormMerge;
-import org.candour.web.form.LastEditor;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.DateWarnings;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormMerge;
+import org.candour.web.common.form.LastEditor;
+import org.candour.web.common.form.Question;
 
 /**
  * The form for a case's facts. It is prefilled with the known values, and only changes are

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.DecisionCommand;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.journal.DecisionEvent.Agreed;
 import org.candour.domain.pathway.Owner;

@@ -2,8 +2,8 @@ package org.candour.web.cases.steps;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.application.mail.NoticeView;
-import org.candour.application.mail.NoticeView.Person;
+import org.candour.application.messaging.mail.NoticeView;
+import org.candour.application.messaging.mail.NoticeView.Person;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;

@@ -20,11 +20,11 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.OutcomePage;
 
 /** Lets a user confirm or dispute what was recorded of a meeting. */
 @Path("p/{partnership}/cases/{reference}/history/{place}/meeting")

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.command.CaseCommand;
-import org.candour.application.command.CorrectionCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CorrectionCommand;
 import org.candour.domain.journal.CorrectionEvent.RecordAnswered.Answer;
 import org.candour.domain.rule.Reason;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /** A user's confirmation or dispute of an entry that is based on a meeting. */
 record RecordConfirmationForm(long place, FormData formData) {

@@ -13,11 +13,11 @@ import org.candour.engine.text.FormattedEntry;
 import org.candour.engine.validation.KnownEntry;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Urls;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * View model of a meeting record, for its attendees to check.

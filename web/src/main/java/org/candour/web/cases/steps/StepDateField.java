@@ -11,10 +11,10 @@ import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.assessment.StepStatus;
 import org.candour.engine.cases.FollowingSteps;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
 
 /**
  * The date field of an action on a step: a new deadline, or the planned date of the step.

@@ -5,12 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.common.ReasonView;
-import org.candour.web.documents.StepDocuments;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.OptionView;
-import org.candour.web.form.Question;
-import org.candour.web.reports.ReportSummary;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.OptionView;
+import org.candour.web.common.form.Question;
+import org.candour.web.reviews.documents.StepDocuments;
+import org.candour.web.reviews.reports.ReportSummary;
 
 /**
  * View model of the form for one action on a step.

@@ -18,7 +18,7 @@ import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import org.candour.application.auth.SessionLimits;
+import org.candour.application.people.auth.SessionLimits;
 import org.candour.web.common.CsrfField;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageClock;
@@ -27,7 +27,7 @@ import org.candour.web.common.TemplateRenderer;
 import org.candour.web.common.savedforms.EditFormStamper;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.candour.web.common.savedforms.FormInputRestorer;
-import org.candour.web.sandbox.note.SandboxBanner;
+import org.candour.web.people.sandbox.note.SandboxBanner;
 import org.eclipse.krazo.engine.Viewable;
 
 /**

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import org.candour.application.auth.SavedForm;
-import org.candour.application.auth.SavedFormService.Purpose;
+import org.candour.application.people.auth.SavedForm;
+import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.web.common.HtmlEscapingHandler;
 import org.candour.web.common.TemplateRenderer;
 

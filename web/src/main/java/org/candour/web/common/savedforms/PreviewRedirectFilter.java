@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.ext.Provider;
 import java.net.URI;
-import org.candour.application.auth.SavedFormService.Purpose;
+import org.candour.application.people.auth.SavedFormService.Purpose;
 import org.candour.web.common.HasPreview;
 import org.jspecify.annotations.Nullable;
 

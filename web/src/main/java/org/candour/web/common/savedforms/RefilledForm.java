@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.candour.application.auth.SavedForm;
+import org.candour.application.people.auth.SavedForm;
 import org.candour.web.common.HtmlEscapingHandler;
 
 /**

@@ -2,8 +2,8 @@ package org.candour.web.meetings.bodies;
 
 import java.time.Instant;
 import java.util.List;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
-import org.candour.application.request.Caller;
 
 /** View model of all duties that belong to no review, grouped by body. */
 public record DutiesPage(String partnership, List<Group> groups) {

@@ -1,8 +1,8 @@
 package org.candour.web.meetings.bodies;
 
 import org.candour.web.common.ReasonView;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
 
 /** View model of the form that records a standing duty as done. */
 public record DutyDonePage(

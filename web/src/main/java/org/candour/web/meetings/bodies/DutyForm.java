@@ -2,15 +2,15 @@ package org.candour.web.meetings.bodies;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.command.DutyCommand;
+import org.candour.application.common.command.DutyCommand;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.ReasonView;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /** The form that records a standing duty as done. */
 record DutyForm(RecurringDuty duty, String body, String action, String back, FormData formData) {

@@ -8,23 +8,23 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.application.command.CommandOptions;
-import org.candour.application.command.ErasureCommand;
-import org.candour.application.command.Outcome;
-import org.candour.application.erasure.ErasureScope;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
-import org.candour.application.request.Caller;
+import org.candour.application.records.erasure.ErasureScope;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.web.cases.EntryErasurePolicy;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.erasure.AbstractErasureController;
-import org.candour.web.erasure.ErasureForm;
-import org.candour.web.erasure.ErasureForm.Answer;
-import org.candour.web.erasure.ErasureForm.Subject;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
+import org.candour.web.records.erasure.AbstractErasureController;
+import org.candour.web.records.erasure.ErasureForm;
+import org.candour.web.records.erasure.ErasureForm.Answer;
+import org.candour.web.records.erasure.ErasureForm.Subject;
 
 /** Erases the note recorded with the completion of a standing duty. */
 @Path("p/{partnership}/duties/{duty}/{place: \\d{1,9}}/erase")

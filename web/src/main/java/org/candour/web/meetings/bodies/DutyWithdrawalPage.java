@@ -1,6 +1,6 @@
 package org.candour.web.meetings.bodies;
 
-import org.candour.web.form.ErrorSummary;
+import org.candour.web.common.form.ErrorSummary;
 
 /** View model of the confirmation for withdrawing a duty's completion. */
 public record DutyWithdrawalPage(

@@ -12,14 +12,14 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
-import org.candour.application.business.BusinessView;
+import org.candour.application.meetings.business.BusinessView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.FlashMessage;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
 
 /** Adds an item of ordinary business to a meeting. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/add-item")

@@ -4,17 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.business.BusinessService;
-import org.candour.application.business.BusinessView;
-import org.candour.application.command.ActionCommand;
-import org.candour.application.command.BusinessCommand;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.BusinessCommand;
+import org.candour.application.meetings.business.BusinessService;
+import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
+import org.candour.web.common.form.Question.Pick;
 
 /** View model of the form that adds an action to an item. */
 public record ItemActionPage(

@@ -5,15 +5,15 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.business.BusinessView;
-import org.candour.application.command.BusinessCommand;
+import org.candour.application.common.command.BusinessCommand;
+import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.meetings.BusinessItem;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * View model of the form that adds, raises or changes an item.

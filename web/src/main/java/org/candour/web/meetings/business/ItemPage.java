@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.candour.application.actions.ActionView;
-import org.candour.application.business.BusinessPassages;
-import org.candour.application.business.BusinessView;
-import org.candour.application.files.FileView;
-import org.candour.application.request.Caller;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.business.BusinessPassages;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
@@ -19,10 +19,10 @@ import org.candour.web.cases.CaseHeader;
 import org.candour.web.common.Link;
 import org.candour.web.common.ReasonView;
 import org.candour.web.common.Urls;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * View model of an item of ordinary business.

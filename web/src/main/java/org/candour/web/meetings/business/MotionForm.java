@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.business.BusinessPassages;
-import org.candour.application.business.BusinessView;
-import org.candour.application.command.BusinessCommand;
+import org.candour.application.common.command.BusinessCommand;
+import org.candour.application.meetings.business.BusinessPassages;
+import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.body.Attendee;
 import org.candour.domain.quorum.vote.Ballot;
 import org.candour.domain.quorum.vote.Vote;
@@ -16,11 +16,11 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.meetings.BusinessSitting;
 import org.candour.web.common.ReasonView;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Pick;
 
 /** The form that records a motion: its wording and each voter's ballot. */
 record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {

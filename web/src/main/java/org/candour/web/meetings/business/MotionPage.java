@@ -2,10 +2,10 @@ package org.candour.web.meetings.business;
 
 import java.util.List;
 import org.candour.web.common.ReasonView;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question.Pick;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question.Pick;
 
 /**
  * View model of the motion form and of its check.

@@ -4,18 +4,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.business.BusinessService;
-import org.candour.application.business.BusinessView;
-import org.candour.application.publication.MeetingPublication;
-import org.candour.application.store.publication.ReleaseRow;
+import org.candour.application.common.store.publication.ReleaseRow;
+import org.candour.application.meetings.business.BusinessService;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.reviews.publication.MeetingPublication;
 import org.candour.domain.journal.BusinessEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.meetings.BusinessAgenda;
 import org.candour.web.common.Urls;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of a public meeting's stream, questions and publication.

@@ -25,10 +25,10 @@ import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.decisions.SittingReadiness;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /**
  * The vote fields of an item, one per eligible voter. A person who holds two seats has one vote.

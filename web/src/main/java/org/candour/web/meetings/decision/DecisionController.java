@@ -25,12 +25,12 @@ import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormStage;
+import org.candour.web.common.form.OutcomePage;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
-import org.candour.web.form.FormStage;
-import org.candour.web.form.OutcomePage;
 import org.candour.web.meetings.MeetingPage;
 
 /**

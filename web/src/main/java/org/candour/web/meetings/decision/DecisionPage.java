@@ -4,14 +4,14 @@ import java.util.List;
 import org.candour.web.cases.PlanSummary;
 import org.candour.web.cases.steps.EarlierDecision;
 import org.candour.web.common.ReasonView;
-import org.candour.web.documents.StepDocuments;
-import org.candour.web.form.AnswerLine;
-import org.candour.web.form.CommandOptionFields;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FormData.HiddenField;
-import org.candour.web.form.OptionView;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormData.HiddenField;
+import org.candour.web.common.form.OptionView;
+import org.candour.web.common.form.Question;
 import org.candour.web.meetings.ChallengeView;
+import org.candour.web.reviews.documents.StepDocuments;
 
 /**
  * View model of the stages of a decision: options, questions, votes and the final check.

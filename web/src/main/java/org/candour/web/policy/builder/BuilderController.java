@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.FormValues;
-import org.candour.config.builder.StepForm;
+import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.form.EditablePolicy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
 import org.candour.web.policy.parts.DraftLoader;
 import org.candour.web.policy.parts.DraftSaver;
 import org.candour.web.policy.parts.OpenDraft;
@@ -71,9 +71,9 @@ public class BuilderController {
     MultivaluedMap<String, String> values = new MultivaluedHashMap<>();
     form.get().values().asMap().forEach(values::addAll);
     if (!query.all(PathwayPageFactory.FOLLOWS).isEmpty()) {
-      values.put(StepForm.AFTER, query.all(PathwayPageFactory.FOLLOWS));
+      values.put(PathwayStepForm.AFTER, query.all(PathwayPageFactory.FOLLOWS));
     }
-    values.put(StepForm.BEFORE, query.all(PathwayPageFactory.PRECEDES));
+    values.put(PathwayStepForm.BEFORE, query.all(PathwayPageFactory.PRECEDES));
     values.putSingle(OpenDraft.BACK, query.text(OpenDraft.BACK));
     values.putSingle("saved", query.text("saved"));
     return show(
@@ -142,7 +142,7 @@ public class BuilderController {
         + PathwayPageFactory.FOLLOWS
         + "="
         + Urls.encode(added)
-        + formData.all(StepForm.BEFORE).stream()
+        + formData.all(PathwayStepForm.BEFORE).stream()
             .map(step -> "&" + PathwayPageFactory.PRECEDES + "=" + Urls.encode(step))
             .collect(Collectors.joining());
   }
@@ -170,7 +170,7 @@ public class BuilderController {
                 merged.put(name, values);
               }
             });
-    boolean inserting = status == 409 && !formData.all(StepForm.BEFORE).isEmpty();
+    boolean inserting = status == 409 && !formData.all(PathwayStepForm.BEFORE).isEmpty();
     return show(
         status,
         now,
@@ -178,7 +178,7 @@ public class BuilderController {
         new FormData(merged),
         now.draft().draft().revision(),
         inserting
-            ? List.of(FieldError.input(PolicyFieldView.id(StepForm.AFTER), PLACE_TAKEN))
+            ? List.of(FieldError.input(PolicyFieldView.id(PathwayStepForm.AFTER), PLACE_TAKEN))
             : errors);
   }
 

@@ -2,8 +2,8 @@ package org.candour.web.policy.builder;
 
 import java.util.List;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Question;
 import org.candour.web.policy.parts.PolicyFieldView;
 
 /**

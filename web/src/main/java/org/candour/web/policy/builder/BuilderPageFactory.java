@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.candour.config.builder.BuilderForm;
 import org.candour.config.builder.InputGroup;
-import org.candour.config.builder.StepForm;
+import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.form.EditablePolicy;
 import org.candour.domain.framework.Constitution;
 import org.candour.domain.framework.Framework;
@@ -15,9 +15,9 @@ import org.candour.domain.quorum.Quorum;
 import org.candour.domain.quorum.QuorumNotSet;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.candour.web.policy.builder.BuilderPage.GroupView;
 import org.candour.web.policy.builder.BuilderPage.RowView;
 import org.candour.web.policy.parts.OpenDraft;
@@ -152,7 +152,7 @@ final class BuilderPageFactory {
 
   private List<Link> links() {
     boolean existing =
-        (form instanceof StepForm && !addsStep()) || path.matches("(bodies|ladders)\\..+");
+        (form instanceof PathwayStepForm && !addsStep()) || path.matches("(bodies|ladders)\\..+");
     return existing
         ? List.of(
             Link.to("All settings", draft.returningTo(url(), draft.sectionUrl(path, ""))),

@@ -16,7 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.calendar.ClosureView;
+import org.candour.application.policy.calendar.ClosureView;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.DraftComparison;

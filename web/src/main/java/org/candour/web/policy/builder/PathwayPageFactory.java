@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.store.policy.RevisionRow;
+import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;

@@ -15,8 +15,8 @@ import org.candour.domain.pathway.Owner;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.pathway.Step;
 import org.candour.domain.pathway.WeightedCriterion;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
 import org.candour.web.policy.builder.BuilderPage.SummaryRow;
 import org.candour.web.policy.parts.OpenDraft;
 

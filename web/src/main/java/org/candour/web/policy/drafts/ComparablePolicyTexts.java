@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
-import org.candour.application.request.Caller;
-import org.candour.application.store.policy.PolicyText;
 import org.candour.web.common.Link;
 
 /** Looks up the policy texts that can be compared: the draft, every version and the templates. */

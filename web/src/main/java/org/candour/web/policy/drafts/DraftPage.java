@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.policy.DraftRow;
+import org.candour.application.common.store.policy.RevisionRow;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
-import org.candour.application.request.Caller;
-import org.candour.application.store.policy.DraftRow;
-import org.candour.application.store.policy.RevisionRow;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.candour.web.policy.ApprovalResponseFormatter;
 
 /**

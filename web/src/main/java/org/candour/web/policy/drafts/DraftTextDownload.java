@@ -14,8 +14,8 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import java.nio.charset.StandardCharsets;
 import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftView;
-import org.candour.application.request.Caller;
 import org.candour.web.common.PageCallerResolver;
 
 /** Downloads the draft as YAML. It renders no page, so it is not an MVC controller. */

@@ -3,14 +3,14 @@ package org.candour.web.policy.drafts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
 import org.candour.config.error.FrameworkError;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
 
 /**
  * View model of the draft's text editor.

@@ -2,9 +2,9 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.Optional;
+import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
-import org.candour.application.request.PolicyTextService;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;

@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.Casework;
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.PageCallerResolver;

@@ -1,9 +1,9 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
+import org.candour.application.common.request.BundledUpdate;
+import org.candour.application.common.request.Caller;
 import org.candour.application.policy.PolicyUpdateService;
-import org.candour.application.request.BundledUpdate;
-import org.candour.application.request.Caller;
 
 /**
  * The offer of a newer bundled version.

@@ -1,6 +1,6 @@
 package org.candour.web.policy.drafts;
 
-import org.candour.application.request.Caller;
+import org.candour.application.common.request.Caller;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;

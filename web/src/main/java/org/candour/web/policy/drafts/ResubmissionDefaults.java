@@ -5,11 +5,11 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.Optional;
+import org.candour.application.common.store.policy.RevisionRow;
+import org.candour.application.common.store.policy.RevisionRow.Kind;
 import org.candour.application.policy.DraftView;
-import org.candour.application.store.policy.RevisionRow;
-import org.candour.application.store.policy.RevisionRow.Kind;
 import org.candour.config.edit.YamlLayout;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 
 /**
  * Prefills the approval form of a returned draft with the date and summary that it was last sent

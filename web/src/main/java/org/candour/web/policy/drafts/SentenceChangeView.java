@@ -1,7 +1,7 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.common.store.policy.ChangedSentence;
 
 /** A sentence before and after a change, as {@code changedSentences} shows it. */
 public record SentenceChangeView(String title, String topic, List<String> was, List<String> is) {

@@ -1,8 +1,8 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
+import org.candour.application.common.request.Caller;
 import org.candour.application.policy.SetAsideDraftView;
-import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
 
 /**

@@ -2,14 +2,14 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.store.policy.DraftRow;
+import org.candour.application.common.store.policy.DraftRow;
 import org.candour.config.cleanup.SavedTextCleaner;
 import org.candour.config.error.ErrorCollector;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.error.NonTextFormat;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.UploadedFormFile;
-import org.candour.web.form.FieldError;
+import org.candour.web.common.form.FieldError;
 import org.candour.web.policy.DraftRevisionToken;
 
 /**

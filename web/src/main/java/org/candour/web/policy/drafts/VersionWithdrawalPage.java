@@ -2,13 +2,13 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.UUID;
+import org.candour.application.common.request.Caller;
 import org.candour.application.policy.InheritedChanges;
 import org.candour.application.policy.VersionView;
-import org.candour.application.request.Caller;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /**
  * View model of the form that withdraws a version before it takes effect.

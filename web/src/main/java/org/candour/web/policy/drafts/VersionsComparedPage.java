@@ -1,8 +1,8 @@
 package org.candour.web.policy.drafts;
 
 import java.util.List;
-import org.candour.application.request.Caller;
-import org.candour.application.store.policy.ChangedSentence;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.domain.rule.Sentence;
 import org.candour.web.common.Link;
 

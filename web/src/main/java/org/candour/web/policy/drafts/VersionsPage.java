@@ -2,11 +2,11 @@ package org.candour.web.policy.drafts;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.admin.SandboxId;
 import org.candour.application.policy.TemplateView;
 import org.candour.application.policy.VersionView;
 import org.candour.application.policy.VersionView.Status;
-import org.candour.application.request.Caller;
-import org.candour.application.store.admin.SandboxId;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.people.ProposedVersion;

@@ -6,7 +6,7 @@ import jakarta.ws.rs.NotFoundException;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PolicyChanges;

@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.UriInfo;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 
 /** Shows the draft chapter by chapter, and searches all chapters. */
 @Path("p/{partnership}/policy/draft/chapters")

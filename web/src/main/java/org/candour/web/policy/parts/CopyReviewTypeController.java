@@ -21,9 +21,9 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /** Adds a review type to the draft from blank, or by copying an existing one. */
 @Path("p/{partnership}/policy/draft/another-review")

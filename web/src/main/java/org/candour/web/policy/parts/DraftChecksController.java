@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.application.Casework;
-import org.candour.application.command.TenantUser;
+import org.candour.application.common.command.TenantUser;
 import org.candour.application.policy.VersionView;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /** Shows the draft's validation errors, warnings and open questions, each with its fix. */
 @Path("p/{partnership}/policy/draft/checks")

@@ -5,7 +5,7 @@ import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditTarget;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
+import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of what blocks the draft from being sent, with the fixes. The same checks apply when

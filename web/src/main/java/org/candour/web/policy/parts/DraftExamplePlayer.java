@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
 import org.candour.config.review.DraftReview;
 
 /**

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /** Asks the questions that a save has just raised. Any that are skipped return before sending. */
 @Path("p/{partnership}/policy/draft/questions")

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.Casework;
-import org.candour.application.casemigration.DryRunService;
-import org.candour.application.casemigration.LiveCaseEffects;
-import org.candour.application.store.policy.PolicyText;
+import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.casemigration.DryRunService;
+import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.DraftComparison;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
 import org.candour.config.review.DraftReview;
 import org.candour.proof.ByteString;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 import org.candour.web.policy.ChangeSummary;
 
 /** Finds the questions about the open draft, and turns a form's answers into new text. */

@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.SecurityContext;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 import org.candour.web.policy.DraftUndoHandler;
 
 /** Undoes one change to the draft, keeping later changes by others. */

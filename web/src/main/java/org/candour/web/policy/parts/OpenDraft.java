@@ -3,8 +3,8 @@ package org.candour.web.policy.parts;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.candour.application.common.request.Caller;
 import org.candour.application.policy.DraftView;
-import org.candour.application.request.Caller;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
@@ -15,7 +15,7 @@ import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
 import org.candour.web.common.Urls;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 import org.candour.web.policy.DraftRevisionToken;
 
 /**

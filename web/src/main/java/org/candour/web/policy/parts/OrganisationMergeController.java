@@ -20,9 +20,9 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.review.OrganisationMerge;
 import org.candour.web.common.PageResponses;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /** Merges one organisation into another, in the draft and its examples. */
 @Path("p/{partnership}/policy/draft/merge")

@@ -12,8 +12,8 @@ import org.candour.config.form.FormField;
 import org.candour.config.form.FormField.Kind;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
-import org.candour.web.form.FormData;
-import org.candour.web.form.Question;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
 
 /**
  * View model of one field in a policy section's form.

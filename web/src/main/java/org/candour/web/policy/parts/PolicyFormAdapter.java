@@ -11,8 +11,8 @@ import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormSubmission;
 import org.candour.domain.time.EventTime;
 import org.candour.domain.time.OnDate;
-import org.candour.web.form.DateInput;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.FormData;
 
 /**
  * Adapts a submitted form for the policy editor. A date has three fields in the form and one value

@@ -28,9 +28,9 @@ import org.candour.config.form.PolicySectionForm;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.http.MaxBodySize;
 import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
 
 /**
  * Edits one section of the policy. Shows its form or a choice among several sections, and the

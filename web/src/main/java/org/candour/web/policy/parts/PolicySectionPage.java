@@ -6,8 +6,8 @@ import org.candour.config.form.FormField;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.RuleForm;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FormData;
 
 /**
  * View model of the form for one policy section.

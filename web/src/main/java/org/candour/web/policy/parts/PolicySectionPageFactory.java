@@ -23,9 +23,9 @@ import org.candour.config.form.RuleDefaults;
 import org.candour.config.form.RuleForm;
 import org.candour.config.prose.PolicyChapter;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.candour.web.policy.parts.PolicySectionPage.RuleFields;
 
 /** Builds the view model of a section's form, with the input so far. */

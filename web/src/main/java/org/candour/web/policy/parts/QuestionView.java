@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.candour.config.review.DraftQuestion;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 
 /**
  * View model of one question about the draft. A form numbers its questions and names each in a

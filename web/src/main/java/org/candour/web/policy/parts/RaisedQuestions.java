@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.candour.web.common.Urls;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 
 /**
  * Identifies the questions that one save raised, in a URL or a form.

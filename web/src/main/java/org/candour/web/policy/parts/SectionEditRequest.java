@@ -9,7 +9,7 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyEditForm;
 import org.candour.config.form.PolicySectionActions;
 import org.candour.web.common.Urls;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 
 /**
  * Identifies the policy section that the user wants to edit, from the URL or a submitted form.

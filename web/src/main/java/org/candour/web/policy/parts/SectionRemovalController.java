@@ -26,9 +26,9 @@ import org.candour.config.pathway.PathwayGraph;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
-import org.candour.web.form.ErrorSummary;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.candour.web.meetings.AffectedMeetings;
 
 /** Removes a section from the policy, after showing what refers to it. */

@@ -2,7 +2,7 @@ package org.candour.web.policy.parts;
 
 import java.util.List;
 import org.candour.web.common.Link;
-import org.candour.web.form.ErrorSummary;
+import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of the consequences of removing a section.

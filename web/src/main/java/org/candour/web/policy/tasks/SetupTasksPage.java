@@ -2,7 +2,7 @@ package org.candour.web.policy.tasks;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.candour.web.form.ErrorSummary;
+import org.candour.web.common.form.ErrorSummary;
 
 /**
  * View model of the business unit's setup checklist.

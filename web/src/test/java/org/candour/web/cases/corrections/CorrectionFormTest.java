@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.CorrectionCommand;
-import org.candour.application.request.Caller;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.request.Caller;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.PathwayQuestion;
@@ -30,7 +30,7 @@ import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CaseNotices;
 import org.candour.web.cases.CorrectableEntry;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +124,7 @@ class CorrectionFormTest {
     Caller team = scenes.caller();
     Caller other =
         new Caller(
-            new org.candour.application.command.TenantUser(
+            new org.candour.application.common.command.TenantUser(
                 team.who().partnership(), new org.candour.domain.tenancy.PersonId("somebody")),
             "S. Body",
             List.of(),

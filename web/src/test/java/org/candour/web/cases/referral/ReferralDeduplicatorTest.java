@@ -12,7 +12,7 @@ import org.candour.domain.journal.JournalEntry;
 import org.candour.domain.journal.ReviewEvent;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import java.time.LocalDate;
 import java.util.Map;
 import org.candour.domain.criteria.Value;
 import org.candour.web.PathwayCaseFixture;
-import org.candour.web.form.FieldError;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.Test;
 
 class ReferralFamilyFormTest {

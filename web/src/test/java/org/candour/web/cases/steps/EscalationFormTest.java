@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
-import org.candour.application.command.DecisionCommand;
+import org.candour.application.common.command.DecisionCommand;
 import org.candour.domain.journal.DecisionEvent;
 import org.candour.web.PathwayCaseFixture;
 import org.candour.web.TestPageRenderer;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.form.FormData;
+import org.candour.web.common.form.FormData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 

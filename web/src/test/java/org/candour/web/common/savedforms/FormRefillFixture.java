@@ -3,7 +3,7 @@ package org.candour.web.common.savedforms;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.auth.SavedForm;
+import org.candour.application.people.auth.SavedForm;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Refills a page with submitted values, for form tests in other packages. */

@@ -10,7 +10,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.auth.SavedForm;
+import org.candour.application.people.auth.SavedForm;
 import org.candour.http.MultipartReader;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Nested;

@@ -1,5 +1,0 @@
-/** REST endpoints for the actions arising from reviews, individually and across cases. */
-@NullMarked
-package org.candour.api.actions;
-
-import org.jspecify.annotations.NullMarked;

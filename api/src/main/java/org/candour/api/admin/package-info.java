@@ -1,5 +1,0 @@
-/** REST endpoints with which the operator administers partnerships (tenants). */
-@NullMarked
-package org.candour.api.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,92 @@
+package org.candour.api.assurance.audit;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.AuditCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.DownloadResponses;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+
+/** REST endpoint for an audit. Agencies are asked and chased through the requests of its step. */
+@Path("partnerships/{partnership}/cases/{reference}/audit")
+@RequestScoped
+public class AuditResource {
+  private static final int MAX_BODY_BYTES = 256 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @GET
+  @Produces(MediaType.APPLICATION_JSON)
+  public AuditResponse read() {
+    return casework
+        .audits()
+        .view(callers.tenantUser(partnership), reference)
+        .map(AuditResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @GET
+  @Path("forms/{agency}/{subject}")
+  @Produces(MediaType.APPLICATION_JSON)
+  public AuditFormResponse form(
+      @PathParam("agency") String agency, @PathParam("subject") String subject) {
+    return casework
+        .audits()
+        .form(callers.tenantUser(partnership), reference, agency, subject)
+        .map(AuditFormResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @GET
+  @Path("spreadsheet")
+  @RateLimited(RateLimit.EXPORT)
+  public Response spreadsheet() {
+    return casework
+        .audits()
+        .spreadsheet(callers.tenantUser(partnership), reference)
+        .map(DownloadResponses::workbook)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Path("entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Produces(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.caller(partnership).who();
+    AuditCommand command = AuditCommandParser.read(json);
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.audits().execute(user, reference, command, options),
+        Response.Status.OK,
+        AuditResponse::of);
+  }
+}

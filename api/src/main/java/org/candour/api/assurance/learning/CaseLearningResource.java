@@ -1,0 +1,68 @@
+package org.candour.api.assurance.learning;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.LearningCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.MaxBodySize;
+import org.eclipse.microprofile.config.Config;
+
+/** REST endpoint for the findings, learning events and course of a case or matter. */
+@Path("partnerships/{partnership}/cases/{reference}/learning")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class CaseLearningResource {
+  private static final int MAX_BODY_BYTES = 256 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject Config config;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @GET
+  public CaseLearningResponse read() {
+    return casework
+        .learning()
+        .view(callers.tenantUser(partnership), reference)
+        .map(CaseLearningResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response execute(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.caller(partnership).who();
+    LearningCommand command =
+        LearningCommandParser.read(
+            json, config.getOptionalValue("candour.mail.host", String.class).isEmpty());
+    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.learning().execute(user, reference, command, options),
+        Response.Status.OK,
+        CaseLearningResponse::of);
+  }
+}

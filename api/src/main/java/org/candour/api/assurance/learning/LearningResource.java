@@ -1,0 +1,120 @@
+package org.candour.api.assurance.learning;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.assurance.learning.BulletinFiles;
+import org.candour.application.assurance.learning.LearningLibrary;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.SharingCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.DownloadResponses;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint for the partnership's findings, bulletins and learning events. */
+@Path("partnerships/{partnership}/learning")
+@RequestScoped
+public class LearningResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject BulletinFiles files;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  @Produces(MediaType.APPLICATION_JSON)
+  public LearningResponse list(
+      @QueryParam("theme") @DefaultValue("") String theme,
+      @QueryParam("kind") @DefaultValue("") String kind,
+      @QueryParam("text") @DefaultValue("") String text,
+      @QueryParam("page") @Nullable String page) {
+    LearningLibrary.Filter filter =
+        new LearningLibrary.Filter(theme, LearningLibrary.Kind.of(kind), text);
+    LearningLibrary library =
+        casework
+            .learning()
+            .library(callers.tenantUser(partnership), filter, QueryParams.page(page))
+            .orElseThrow(ProblemException::notFound);
+    if (!kind.isEmpty() && filter.kind().isEmpty()) {
+      throw InvalidRequestException.of(
+          "kind", "“kind” must be findings, good-practice, repeated or recommendations.");
+    }
+    if (!theme.isEmpty() && library.themes().find(theme).isEmpty()) {
+      throw InvalidRequestException.of(
+          "theme", "“theme” must be the id of one of the partnership’s themes.");
+    }
+    return LearningResponse.of(library);
+  }
+
+  @GET
+  @Path("shared")
+  @Produces(MediaType.APPLICATION_JSON)
+  public SharedLearningResponse.All shared() {
+    return new SharedLearningResponse.All(
+        casework
+            .sharing()
+            .list(callers.tenantUser(partnership))
+            .orElseThrow(ProblemException::notFound)
+            .stream()
+            .map(SharedLearningResponse::of)
+            .toList());
+  }
+
+  @GET
+  @Path("shared/{learningItem}")
+  @Produces(MediaType.APPLICATION_JSON)
+  public SharedLearningResponse get(@PathParam("learningItem") String id) {
+    return casework
+        .sharing()
+        .view(callers.tenantUser(partnership), id)
+        .map(SharedLearningResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Path("shared/{learningItem}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Produces(MediaType.APPLICATION_JSON)
+  public Response answer(
+      @PathParam("learningItem") String id, JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.caller(partnership).who();
+    SharingCommand command = SharingCommandParser.read(json, id);
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.sharing().execute(user, command, options),
+        Response.Status.OK,
+        SharedLearningResponse::of);
+  }
+
+  @GET
+  @Path("shared/{learningItem}/files/{number}")
+  public Response file(@PathParam("learningItem") String id, @PathParam("number") String number) {
+    BulletinFiles.Download found =
+        files
+            .find(callers.tenantUser(partnership), id, number)
+            .orElseThrow(ProblemException::notFound);
+    return DownloadResponses.published(
+        found.title(), found.file(), out -> files.writeTo(found, out));
+  }
+}

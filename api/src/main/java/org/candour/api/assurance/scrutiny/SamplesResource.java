@@ -1,0 +1,90 @@
+package org.candour.api.assurance.scrutiny;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.SamplingCommand;
+import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+
+/**
+ * REST endpoint for audit samples of a partnership's cases, available to users who scrutinise or
+ * administer it.
+ */
+@Path("partnerships/{partnership}/scrutiny/samples")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class SamplesResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** Lists the samples, newest first. */
+  @GET
+  public SampleResponse.All list(@PathParam("partnership") String partnership) {
+    return new SampleResponse.All(
+        casework
+            .scrutiny()
+            .samples(callers.tenantUser(partnership))
+            .orElseThrow(ProblemException::notFound)
+            .stream()
+            .map(SampleResponse.Row::of)
+            .toList());
+  }
+
+  /**
+   * Draws a sample, as the scrutineer. It is recorded as happening now and accepts no command
+   * options in the body.
+   */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RateLimited(RateLimit.COMPARISON)
+  public Response draw(
+      @PathParam("partnership") String partnership,
+      JsonRequest json,
+      @Context HttpHeaders headers,
+      @Context UriInfo here) {
+    SamplingCommand.DrawSample command =
+        new SamplingCommand.DrawSample(
+            new SamplingFrame(json.day("from"), json.day("to"), json.optionalText("concept")),
+            json.number("size"),
+            json.text("seed"));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.createdWithoutETag(
+        casework.scrutiny().draw(callers.tenantUser(partnership), command, options),
+        here,
+        view -> Long.toString(view.row().place()),
+        SampleResponse::of);
+  }
+
+  /** Returns a sample with the result of repeating the draw. */
+  @GET
+  @Path("{place}")
+  @RateLimited(RateLimit.COMPARISON)
+  public SampleResponse get(
+      @PathParam("partnership") String partnership, @PathParam("place") long place) {
+    return casework
+        .scrutiny()
+        .sample(callers.tenantUser(partnership), place)
+        .map(SampleResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

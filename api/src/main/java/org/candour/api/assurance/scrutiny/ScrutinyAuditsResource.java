@@ -1,0 +1,152 @@
+package org.candour.api.assurance.scrutiny;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ScrutinyAuditCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for a scrutineer's audits in one partnership. */
+@Path("partnerships/{partnership}/scrutiny/audits")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ScrutinyAuditsResource {
+
+  static final int MAX_BODY_BYTES = 512 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject AttachmentService attachments;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public WorkspaceResponse list() {
+    return audits()
+        .workspace(user())
+        .map(WorkspaceResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response begin(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
+    TenantUser user = callers.caller(partnership).who();
+    ScrutinyAuditCommand.BeginScrutinyAudit command =
+        new ScrutinyAuditCommand.BeginScrutinyAudit(json.text("type"));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.createdWithoutETag(
+        audits().begin(user, command, options),
+        here,
+        ScrutinyAuditView::reference,
+        ScrutinyAuditResponse::of);
+  }
+
+  @GET
+  @Path("{reference}")
+  public ScrutinyAuditResponse read(@PathParam("reference") String reference) {
+    return ScrutinyAuditResponse.of(audit(reference));
+  }
+
+  @POST
+  @Path("{reference}/entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response write(
+      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
+    ScrutinyAuditCommand command = ScrutinyAuditCommandParser.read(json, audit(reference).type());
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        audits().execute(user(), reference, command, options),
+        Response.Status.OK,
+        ScrutinyAuditResponse::of);
+  }
+
+  @GET
+  @Path("{reference}/worksheets/{place}")
+  public WorksheetResponse worksheet(
+      @PathParam("reference") String reference, @PathParam("place") int position) {
+    return audits()
+        .worksheet(user(), reference, position)
+        .map(WorksheetResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @GET
+  @Path("{reference}/worksheets/{place}/files/{file}")
+  @Produces(MediaType.WILDCARD)
+  public Response file(
+      @PathParam("reference") String reference,
+      @PathParam("place") int position,
+      @PathParam("file") String file) {
+    return audits()
+        .file(user(), reference, position, file, attachments)
+        .map(DownloadResponses::file)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @GET
+  @Path("{reference}/report")
+  public ScrutinyAuditResponse.Report report(@PathParam("reference") String reference) {
+    return audits()
+        .report(user(), reference)
+        .map(report -> new ScrutinyAuditResponse.Report(report.byline(), report.sections()))
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @GET
+  @Path("{reference}/report/word")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response word(@PathParam("reference") String reference) {
+    return DownloadResponses.word(
+        audits().paper(user(), reference).orElseThrow(ProblemException::notFound));
+  }
+
+  @GET
+  @Path("{reference}/report/pdf")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response pdf(@PathParam("reference") String reference) {
+    return DownloadResponses.pdf(
+        audits().paper(user(), reference).orElseThrow(ProblemException::notFound));
+  }
+
+  private ScrutinyAuditView audit(String reference) {
+    return audits().view(user(), reference).orElseThrow(ProblemException::notFound);
+  }
+
+  private ScrutinyAuditService audits() {
+    return casework.scrutinyAudits();
+  }
+
+  private TenantUser user() {
+    return callers.tenantUser(partnership);
+  }
+}

@@ -1,5 +1,0 @@
-/** REST endpoints for multi-agency audits and self-assessments. */
-@NullMarked
-package org.candour.api.audit;
-
-import org.jspecify.annotations.NullMarked;

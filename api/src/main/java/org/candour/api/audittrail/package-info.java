@@ -1,9 +1,0 @@
-/**
- * REST endpoints for the audit trail: independently verifiable exports, signed tree heads and their
- * public keys. May depend on the platform core and on API packages that have no endpoints of their
- * own.
- */
-@NullMarked
-package org.candour.api.audittrail;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The partnership overview and the review log. */
-@NullMarked
-package org.candour.api.board;
-
-import org.jspecify.annotations.NullMarked;

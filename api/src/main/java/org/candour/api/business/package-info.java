@@ -1,5 +1,0 @@
-/** REST endpoints for the ordinary business of meetings. */
-@NullMarked
-package org.candour.api.business;
-
-import org.jspecify.annotations.NullMarked;

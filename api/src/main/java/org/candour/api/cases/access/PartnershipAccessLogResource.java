@@ -1,0 +1,39 @@
+package org.candour.api.cases.access;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * REST endpoint for the access log of partnership data outside any one case. Available to the
+ * business unit and the scrutineer; other callers get 404.
+ */
+@Path("partnerships/{partnership}/readings")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class PartnershipAccessLogResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** Returns a page of log entries, newest first. */
+  @GET
+  public AccessLogResponse read(
+      @PathParam("partnership") String partnership, @QueryParam("page") @Nullable String page) {
+    int number = QueryParams.page(page);
+    return casework
+        .auditTrail()
+        .accessLog(callers.tenantUser(partnership), number)
+        .map(AccessLogResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

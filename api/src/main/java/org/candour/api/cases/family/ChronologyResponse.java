@@ -1,0 +1,57 @@
+package org.candour.api.cases.family;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.CaseChronology;
+import org.candour.application.cases.family.ChronologyEvent;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.time.PartialDate;
+import org.candour.engine.family.Family;
+
+/** The agencies' chronologies in a case, merged in date order. */
+public record ChronologyResponse(
+    String headline, boolean complete, Optional<LocalDate> incident, List<Event> events)
+    implements JsonResponse {
+  /** One event. */
+  public record Event(
+      Optional<String> agency,
+      String agencyName,
+      Optional<LocalDate> earliestDay,
+      String date,
+      String time,
+      String source,
+      String event,
+      String response,
+      List<String> comments,
+      Optional<Boolean> subjectSeen,
+      boolean keyEvent,
+      List<String> mentions) {}
+
+  static ChronologyResponse of(CaseView view) {
+    CaseChronology chronology = CaseChronology.of(view);
+    return new ChronologyResponse(
+        chronology.headline(),
+        chronology.complete(),
+        chronology.incident(),
+        chronology.events().stream().map(event -> event(event, view.family())).toList());
+  }
+
+  private static Event event(ChronologyEvent event, Family family) {
+    return new Event(
+        Optional.of(event.agency()).filter(id -> !id.isEmpty()),
+        event.agencyName(),
+        event.day().map(PartialDate::first),
+        event.text(Chronology.DAY),
+        event.text(Chronology.TIME),
+        event.text(Chronology.SOURCE),
+        event.text(Chronology.EVENT),
+        event.text(Chronology.MEANING),
+        event.comments(),
+        event.seen(),
+        event.isKey(),
+        event.mentioned(family));
+  }
+}

@@ -1,0 +1,52 @@
+package org.candour.api.cases.family;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.Genogram;
+import org.candour.http.DownloadResponses;
+
+/** REST endpoint that reads the family. Changes are commands on the case. */
+@Path("partnerships/{partnership}/cases/{reference}/family")
+@RequestScoped
+public class FamilyResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @GET
+  @Produces(MediaType.APPLICATION_JSON)
+  public FamilyResponse read() {
+    return FamilyResponse.of(open());
+  }
+
+  /** Responds 404 if the caller can see no relative. */
+  @GET
+  @Path("genogram")
+  public Response genogram() {
+    return Genogram.of(open())
+        .map(genogram -> DownloadResponses.svg("Genogram", genogram.drawing()))
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  private CaseView open() {
+    return casework
+        .cases()
+        .view(callers.tenantUser(partnership), reference)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,94 @@
+package org.candour.api.cases.matters;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.view.FrameworkAnswerParsers;
+import org.candour.application.Casework;
+import org.candour.application.cases.matters.MatterRegister;
+import org.candour.application.cases.matters.MatterView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.http.DownloadResponses;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+
+/** REST endpoint for registers of matters. An open matter is read and changed as a case is. */
+@Path("partnerships/{partnership}/matters")
+@RequestScoped
+public class MattersResource {
+  private static final int MAX_BODY_BYTES = 256 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  @Produces(MediaType.APPLICATION_JSON)
+  public RegistersResponse list() {
+    return RegistersResponse.of(casework.matters().registers(callers.caller(partnership).who()));
+  }
+
+  @GET
+  @Path("{register}")
+  @Produces(MediaType.APPLICATION_JSON)
+  public RegisterResponse get(@PathParam("register") String type) {
+    return RegisterResponse.of(register(type));
+  }
+
+  @GET
+  @Path("{register}/spreadsheet")
+  @RateLimited(RateLimit.EXPORT)
+  public Response spreadsheet(@PathParam("register") String type) {
+    return DownloadResponses.workbook(register(type).spreadsheet());
+  }
+
+  @POST
+  @Path("{register}")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Produces(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  @RateLimited(RateLimit.REFERRAL)
+  public Response open(
+      @PathParam("register") String type, JsonRequest json, @Context HttpHeaders headers) {
+    Caller caller = callers.caller(partnership);
+    if (caller.framework().pathway(type).filter(ReviewType::isMatter).isEmpty()) {
+      throw ProblemException.notFound();
+    }
+    Map<String, Value> answers =
+        FrameworkAnswerParsers.asks(caller.framework()).parseAll(json, "answers");
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.matters().open(caller.who(), type, answers, options),
+        Response.Status.CREATED,
+        view -> RegisterResponse.MatterResponse.of(MatterView.of(view).orElseThrow()));
+  }
+
+  private MatterRegister register(String type) {
+    return casework
+        .matters()
+        .register(callers.tenantUser(partnership), type)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

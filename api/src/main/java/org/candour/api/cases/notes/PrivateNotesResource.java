@@ -1,0 +1,79 @@
+package org.candour.api.cases.notes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.UUID;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.cases.notes.NoteService;
+import org.candour.domain.form.TextInput;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for the caller's notes and tasks on a case, which no other user can read. */
+@Path("partnerships/{partnership}/cases/{reference}/notes")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class PrivateNotesResource {
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  /** Lists open tasks, soonest first, followed by notes, newest first. */
+  @GET
+  public PrivateNotesResponse read() {
+    return casework
+        .notes()
+        .list(callers.tenantUser(partnership), reference)
+        .map(PrivateNotesResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Creates or replaces a note by ID. Empty text deletes it. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public PrivateNotesResponse save(JsonRequest json) {
+    Optional<String> note = json.optionalText("note");
+    String text =
+        note.isPresent() ? json.optionalNarrative("text").orElse("") : json.narrative("text");
+    Optional<LocalDate> by = json.optionalDay("by");
+    boolean done = json.flag("done");
+    if (!note.map(NoteService::isValidId).orElse(true)) {
+      json.addError("note", "is not a valid id.", "Use at most 40 letters, digits and hyphens.");
+    }
+    if (TextInput.length(text) > NoteService.MAX_LENGTH) {
+      json.addError(
+          "text", "is too long.", "Use at most " + NoteService.MAX_LENGTH + " characters.");
+    }
+    json.validate();
+    return casework
+        .notes()
+        .save(
+            callers.tenantUser(partnership),
+            reference,
+            note.orElseGet(() -> UUID.randomUUID().toString()),
+            text,
+            by,
+            done)
+        .map(PrivateNotesResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

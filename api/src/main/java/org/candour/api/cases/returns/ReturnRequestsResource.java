@@ -1,0 +1,135 @@
+package org.candour.api.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.WireCodes;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.view.FrameworkAnswerParsers;
+import org.candour.api.people.organisations.OrganisationParser;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewContact;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.http.MaxBodySize;
+import org.eclipse.microprofile.config.Config;
+
+/** REST endpoint by which the business unit requests and chases the returns of one step. */
+@Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ReturnRequestsResource {
+  private static final int MAX_BODY_BYTES = 256 * 1024;
+  private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject Config config;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @PathParam("review")
+  String review = "";
+
+  @PathParam("step")
+  String step = "";
+
+  /** The values of {@code do}. */
+  enum Action {
+    REQUEST_RETURNS,
+    CHASE_RETURNS
+  }
+
+  /** Executes the command selected by {@code do}, and reports who was emailed. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response send(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    CaseView view = casework.cases().view(user, reference).orElseThrow(ProblemException::notFound);
+    boolean mailServer = config.getOptionalValue("candour.mail.host", String.class).isPresent();
+    ReturnRequestCommand command =
+        json.oneOf("do", ACTIONS, Action.REQUEST_RETURNS) == Action.CHASE_RETURNS
+            ? new ReturnRequestCommand.ChaseReturns(
+                review, step, json.texts("agencies"), newContacts(json), mailServer)
+            : request(json, view, mailServer);
+    CommandOptions options =
+        new CommandOptions(
+            EntryBasis.ACT,
+            Optional.empty(),
+            json.optionalNarrative("why"),
+            Optional.empty(),
+            new CommandOptionsParser(headers).idempotencyKeyOnly().key(),
+            new CommandOptionsParser(headers).strictness(),
+            CommandOptionsParser.matchReason(json));
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.returnRequests().execute(user, reference, command, options),
+        Response.Status.OK,
+        RequestReceiptResponse::of);
+  }
+
+  private ReturnRequestCommand request(JsonRequest json, CaseView view, boolean mailServer) {
+    Framework version =
+        view.assessment()
+            .review(review)
+            .flatMap(found -> view.frameworks().version(found.version()))
+            .orElse(view.framework());
+    return new ReturnRequestCommand.RequestReturns(
+        review,
+        step,
+        json.texts("agencies"),
+        json.objects(
+            "organisations",
+            each ->
+                new ReturnRequestCommand.NewOrganisation(
+                    OrganisationParser.details(each), OrganisationParser.optionalContact(each))),
+        byAgency(json, "contacts", each -> each.person("person")),
+        newContacts(json),
+        json.optionalNarrative("message"),
+        json.optionalDay("dueBy"),
+        byAgency(json, "deadlines", each -> each.day("until")),
+        FrameworkAnswerParsers.asks(version).parseAll(json, "answers"),
+        mailServer);
+  }
+
+  private static Map<String, NewContact> newContacts(JsonRequest json) {
+    return byAgency(json, "newContacts", OrganisationParser::contact);
+  }
+
+  private static <T> Map<String, T> byAgency(
+      JsonRequest json, String name, Function<JsonRequest, T> reader) {
+    Map<String, T> values = new TreeMap<>();
+    for (Map.Entry<String, T> entry :
+        json.objects(name, each -> Map.entry(each.text("agency"), reader.apply(each)))) {
+      if (values.put(entry.getKey(), entry.getValue()) != null) {
+        json.addError(name, "names “" + entry.getKey() + "” twice.", "Name each agency once.");
+      }
+    }
+    return values;
+  }
+}

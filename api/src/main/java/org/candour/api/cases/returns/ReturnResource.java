@@ -1,0 +1,105 @@
+package org.candour.api.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.ApiVersionFallbacks;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for an agency's return in one step, available to that agency's staff. */
+@Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ReturnResource {
+  /** Body size limit in bytes. A chronology may have thousands of entries. */
+  private static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @PathParam("review")
+  String review = "";
+
+  @PathParam("step")
+  String step = "";
+
+  @PathParam("agency")
+  String agency = "";
+
+  /** Returns the current draft or submitted return. */
+  @GET
+  public ReturnResponse read() {
+    return ReturnResponse.of(requireReturn(callers.tenantUser(partnership)));
+  }
+
+  /** Executes the command selected by {@code do}, such as save, send or withdraw. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    ReturnView before = requireReturn(user);
+    ReturnCommand command =
+        ReturnCommandParser.read(json, before.at(), before.inCase().framework());
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
+    String version = headers.getHeaderString(ApiVersionFallbacks.HEADER);
+    if (version == null || LocalDate.parse(version).isBefore(ApiVersionFallbacks.PARTLY_KNOWN)) {
+      command = PartialDateRestorer.of(before).apply(command);
+    }
+    return new OutcomeResponses<ReturnView>(ReturnResponse::of, view -> view.inCase().tag())
+        .toResponse(
+            withCurrentView(user, casework.returns().execute(user, reference, command, options)));
+  }
+
+  private ReturnView requireReturn(TenantUser user) {
+    return casework
+        .returns()
+        .view(user, new ReturnLocator(reference, review, step, agency))
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Converts the outcome to one carrying the return's current state. */
+  private Outcome<ReturnView> withCurrentView(TenantUser user, Outcome<ReturnLocator> outcome) {
+    if (outcome instanceof Outcome.Done<ReturnLocator>) {
+      return new Outcome.Done<>(requireReturn(user));
+    }
+    if (outcome instanceof Outcome.Refused<ReturnLocator> refused) {
+      return new Outcome.Refused<>(refused.reasons());
+    }
+    if (outcome instanceof Outcome.Changed<ReturnLocator>) {
+      return new Outcome.Changed<>(requireReturn(user));
+    }
+    return outcome instanceof Outcome.KeyReused<ReturnLocator>
+        ? new Outcome.KeyReused<>()
+        : new Outcome.NotFound<>("return");
+  }
+}

@@ -1,0 +1,123 @@
+package org.candour.api.cases.returns;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.cases.QuestionResponse;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.time.EventTime;
+
+/**
+ * An agency's return, as seen by its staff.
+ *
+ * @param answers the possible answers; empty if the return is simply made or not
+ * @param asks the further questions
+ * @param readers who will be able to read it once it is sent
+ * @param words the business unit's covering message
+ * @param saved the draft answers
+ * @param sent the submission, unless withdrawn
+ * @param agreedFirst whether an agency manager must approve it before it is sent
+ * @param colleagues the possible approvers
+ * @param word the approval request, if any
+ */
+public record ReturnResponse(
+    String reference,
+    String review,
+    String step,
+    String name,
+    String agency,
+    String agencyName,
+    List<AnswerResponse> answers,
+    List<QuestionResponse> asks,
+    List<String> readers,
+    Optional<String> words,
+    List<SavedResponse> saved,
+    Optional<SentResponse> sent,
+    boolean agreedFirst,
+    List<ColleagueResponse> colleagues,
+    Optional<ApprovalRequestResponse> word)
+    implements JsonResponse {
+
+  /** A colleague who can be asked to approve the return. */
+  public record ColleagueResponse(String person, String name) {}
+
+  /**
+   * An approval request.
+   *
+   * @param theirs whether the caller is the approver
+   * @param handedBack the approver's comment on handing it back; absent while it is pending
+   */
+  public record ApprovalRequestResponse(
+      String writer,
+      String manager,
+      Instant at,
+      boolean theirs,
+      Optional<String> answer,
+      Optional<String> handedBack) {}
+
+  /** A possible answer. */
+  public record AnswerResponse(String id, String label) {}
+
+  /**
+   * A saved draft answer.
+   *
+   * @param by its last editor
+   * @param seen its revision number, sent back with any replacement (optimistic locking)
+   */
+  public record SavedResponse(String id, Value value, String by, Instant at, int seen) {}
+
+  /**
+   * The submitted return.
+   *
+   * @param place the sequence number of its journal entry
+   * @param read when a decision-maker first read it; absent while it can still be withdrawn
+   */
+  public record SentResponse(
+      long place, String by, EventTime when, String answer, Optional<Instant> read) {}
+
+  static ReturnResponse of(ReturnView view) {
+    return new ReturnResponse(
+        view.at().reference(),
+        view.at().review(),
+        view.at().step(),
+        view.duty().name(),
+        view.at().agency(),
+        view.agencyName(),
+        view.duty().answers().stream().map(ReturnResponse::of).toList(),
+        view.asks().stream().map(QuestionResponse::of).toList(),
+        view.readers(),
+        view.words(),
+        view.saved().stream()
+            .map(
+                saved ->
+                    new SavedResponse(
+                        saved.field(), saved.value(), saved.by(), saved.at(), saved.number()))
+            .toList(),
+        view.sent()
+            .map(
+                sent ->
+                    new SentResponse(
+                        sent.place(), sent.by(), sent.when(), sent.answer(), sent.read())),
+        view.duty().agreedFirst(),
+        view.colleagues().stream()
+            .map(colleague -> new ColleagueResponse(colleague.person().value(), colleague.name()))
+            .toList(),
+        view.word()
+            .map(
+                approval ->
+                    new ApprovalRequestResponse(
+                        approval.writer(),
+                        approval.manager(),
+                        approval.at(),
+                        approval.theirs(),
+                        approval.answer(),
+                        approval.handedBack())));
+  }
+
+  private static AnswerResponse of(Option answer) {
+    return new AnswerResponse(answer.id(), answer.label());
+  }
+}

@@ -1,0 +1,126 @@
+package org.candour.api.common.imports;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.api.people.PeopleResponse;
+import org.candour.application.common.imports.ImportOption;
+import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportResult;
+
+/** What an import did, or would do. {@code rowsRead} equals the rows taken plus those left out. */
+public record ImportResponse(
+    boolean saved,
+    int rowsRead,
+    List<String> headings,
+    List<TakenRow> taken,
+    List<RowMessage> leftOut,
+    List<RowMessage> guesses,
+    List<String> notes,
+    List<String> problems,
+    List<SheetResponse> sheets,
+    List<ValueResponse> values,
+    List<TargetResponse> targets,
+    List<OptionResponse> options,
+    List<PeopleResponse.InvitationLinkResponse> links)
+    implements JsonResponse {
+
+  /** A row that is imported, with one cell for each heading. */
+  public record TakenRow(String sheet, int row, List<String> cells) {}
+
+  /** A sentence about one row. */
+  public record RowMessage(String sheet, int row, String message) {}
+
+  /** How a sheet is read. */
+  public record SheetResponse(
+      int number,
+      String name,
+      boolean hidden,
+      boolean included,
+      int rowsRead,
+      Optional<Integer> headingRow,
+      boolean remembered,
+      List<ColumnResponse> columns,
+      List<String> notes) {}
+
+  /** A column of the file, and the target column that it feeds. */
+  public record ColumnResponse(
+      String letter, String heading, boolean hidden, Optional<String> target) {}
+
+  /** A distinct text in a column with fixed values, and the value that it maps to. */
+  public record ValueResponse(
+      String column, String text, int rows, Optional<String> value, Optional<Integer> sheet) {}
+
+  /** A column that can be imported into. */
+  public record TargetResponse(
+      String id, String label, boolean required, List<OptionResponse> values) {}
+
+  /** An option of the import, or a value of a column. */
+  public record OptionResponse(String id, String label) {}
+
+  public static ImportResponse of(ImportResult result) {
+    ImportPreview<?> preview = result.preview();
+    return new ImportResponse(
+        result.saved(),
+        preview.rowsRead(),
+        preview.headings(),
+        preview.taken().stream()
+            .map(row -> new TakenRow(row.sheet(), row.row(), row.cells()))
+            .toList(),
+        messages(preview.leftOut()),
+        messages(preview.guesses()),
+        preview.notes(),
+        preview.problems(),
+        preview.sheets().stream().map(ImportResponse::sheet).toList(),
+        preview.values().stream()
+            .map(
+                match ->
+                    new ValueResponse(
+                        match.column(),
+                        match.text(),
+                        match.rows(),
+                        given(match.value()),
+                        Optional.of(match.sheet()).filter(sheet -> sheet > 0)))
+            .toList(),
+        preview.columns().stream()
+            .map(
+                column ->
+                    new TargetResponse(
+                        column.id(), column.label(), column.required(), options(column.values())))
+            .toList(),
+        options(preview.options()),
+        result.links().stream().map(PeopleResponse.InvitationLinkResponse::of).toList());
+  }
+
+  private static SheetResponse sheet(ImportPreview.SheetMatch sheet) {
+    return new SheetResponse(
+        sheet.number(),
+        sheet.name(),
+        sheet.hidden(),
+        sheet.included(),
+        sheet.rowsRead(),
+        Optional.of(sheet.headingRow()).filter(row -> row > 0),
+        sheet.remembered(),
+        sheet.columns().stream()
+            .map(
+                column ->
+                    new ColumnResponse(
+                        column.letter(), column.heading(), column.hidden(), given(column.target())))
+            .toList(),
+        sheet.notes());
+  }
+
+  private static List<RowMessage> messages(List<ImportPreview.RowMessage> messages) {
+    return messages.stream()
+        .map(row -> new RowMessage(row.sheet(), row.row(), row.message()))
+        .toList();
+  }
+
+  private static List<OptionResponse> options(List<ImportOption> options) {
+    return options.stream().map(option -> new OptionResponse(option.id(), option.label())).toList();
+  }
+
+  private static Optional<String> given(String id) {
+    return Optional.of(id).filter(text -> !text.isEmpty());
+  }
+}

@@ -1,0 +1,193 @@
+package org.candour.api.common.json;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.time.OnDate;
+
+/**
+ * Parses JSON answers using a framework's field definitions, which determine whether a string is a
+ * code, a date or a narrative. Fields in different reviews can share an ID; the first that accepts
+ * the answer is used.
+ */
+public record JsonAnswerParser(Map<String, List<Field>> fields) {
+  /** By chronology column, its id in the first release, which clients may still send. */
+  private static final Map<String, String> FORMER_COLUMNS =
+      Map.of(Chronology.DAY, "happened-on", Chronology.SOURCE, "recorded-in");
+
+  public JsonAnswerParser {
+    fields = Map.copyOf(fields);
+  }
+
+  /**
+   * Parses all answers in the named object, collecting validation errors in the form. Blank text
+   * counts as omitted.
+   */
+  public Map<String, Value> parseAll(JsonRequest json, String name) {
+    Map<String, Value> read = new LinkedHashMap<>();
+    json.map(name)
+        .forEach(
+            (id, node) -> {
+              if (!blank(id, node)) {
+                read.put(id, parseOne(json, name + "." + id, id, node));
+              }
+            });
+    return read;
+  }
+
+  private boolean blank(String id, JsonNode node) {
+    return text(node).filter(String::isBlank).isPresent()
+        && fields.getOrDefault(id, List.of()).stream()
+            .map(Field::kind)
+            .anyMatch(kind -> kind == FieldKind.TEXT || kind == FieldKind.NARRATIVE);
+  }
+
+  /** Parses one answer for the field with this ID. */
+  public Value parseOne(JsonRequest json, String path, String id, JsonNode node) {
+    List<Field> candidates = fields.getOrDefault(id, List.of());
+    if (candidates.isEmpty()) {
+      json.addError(
+          path,
+          "is not a fact or question in this policy.",
+          UnknownNameHint.of(id, fields.keySet()));
+      return new Value.NotKnown();
+    }
+    return candidates.stream()
+        .flatMap(field -> read(field, node).stream())
+        .findFirst()
+        .orElseGet(() -> reportInvalid(json, path, candidates.get(0)));
+  }
+
+  private static Value reportInvalid(JsonRequest json, String path, Field field) {
+    String none = field.none().map(label -> " If there is none, send {\"none\": true}.").orElse("");
+    json.addError(
+        path, expectedFormat(field), "If it is not known, send {\"notKnown\": true}." + none);
+    return new Value.NotKnown();
+  }
+
+  private static Optional<Value> read(Field field, JsonNode node) {
+    if (node.isObject() && node.size() == 1 && node.path("notKnown").asBoolean(false)) {
+      return Optional.of(new Value.NotKnown());
+    }
+    if (node.isObject() && node.size() == 1 && node.path("none").asBoolean(false)) {
+      return field.none().map(none -> new Value.Nil());
+    }
+    return switch (field.kind()) {
+      case YES_NO -> node.isBoolean() ? yesNo(node.booleanValue()) : Optional.empty();
+      case NUMBER -> node.isIntegralNumber() ? field.kind().read(node.asText()) : Optional.empty();
+      case MONEY ->
+          node.isNumber() || node.isTextual() ? field.kind().read(node.asText()) : Optional.empty();
+      // Any line of text is accepted, because a question may have taken short text before.
+      case PERSON ->
+          text(node)
+              .filter(t -> !t.isBlank())
+              .map(t -> field.kind().read(t).orElseGet(() -> new Value.Text(t)))
+              .filter(v -> field.validate(v).isEmpty());
+      case DAY ->
+          text(node)
+              .flatMap(text -> JsonTimes.day(text).map(OnDate::new).<Value>map(Value.Moment::new))
+              .or(() -> text(node).flatMap(Value.Partly::parse));
+      case MOMENT -> text(node).flatMap(JsonTimes::read).map(Value.Moment::new);
+      case CASES, CHOICE, TEXT, NARRATIVE, WEB_ADDRESS ->
+          text(node)
+              .map(
+                  field.kind() == FieldKind.NARRATIVE
+                      ? TextInput::multiline
+                      : TextInput::singleLine)
+              .filter(t -> !t.isBlank())
+              .flatMap(field.kind()::read)
+              .filter(v -> field.open() || field.validate(v).isEmpty());
+      case DOCUMENT ->
+          Value.Document.parse((node.isObject() ? node.path("version") : node).asText());
+      case GROUP, CHRONOLOGY -> rows(field, node);
+    };
+  }
+
+  /** Parses a list of entries. Returns empty if any entry has an unknown or invalid part. */
+  private static Optional<Value> rows(Field group, JsonNode node) {
+    List<Map<String, Value>> rows = new ArrayList<>();
+    for (JsonNode entry : node) {
+      Optional<Map<String, Value>> row = row(group, entry);
+      if (row.isEmpty()) {
+        return Optional.empty();
+      }
+      rows.add(row.get());
+    }
+    return node.isArray() ? Optional.of(new Value.Rows(rows)) : Optional.empty();
+  }
+
+  private static Optional<Map<String, Value>> row(Field group, JsonNode entry) {
+    Map<String, Value> row = new LinkedHashMap<>();
+    for (GroupSubfield part : group.parts()) {
+      Optional<JsonNode> sent = cell(group, entry, part.field().id());
+      Optional<Value> value = sent.flatMap(node -> read(part.field(), node));
+      if (sent.isPresent() && value.isEmpty()) {
+        return Optional.empty();
+      }
+      value.ifPresent(v -> row.put(part.field().id(), v));
+    }
+    boolean others = entry.size() > row.size();
+    return entry.isObject() && !others ? Optional.of(row) : Optional.empty();
+  }
+
+  private static Optional<JsonNode> cell(Field group, JsonNode entry, String column) {
+    boolean formerId = group.kind() == FieldKind.CHRONOLOGY && !entry.has(column);
+    return Optional.ofNullable(
+        entry.get(formerId ? FORMER_COLUMNS.getOrDefault(column, column) : column));
+  }
+
+  private static Optional<Value> yesNo(boolean yes) {
+    return Optional.of(new Value.YesNo(yes));
+  }
+
+  private static Optional<String> text(JsonNode node) {
+    return Optional.ofNullable(node.textValue());
+  }
+
+  private static String years() {
+    return "in the years " + JsonTimes.YEARS + ".";
+  }
+
+  private static String expectedFormat(Field field) {
+    String label = "(" + field.label() + ") ";
+    return label
+        + switch (field.kind()) {
+          case YES_NO -> "must be true or false.";
+          case NUMBER -> "must be a whole number.";
+          case MONEY, PERSON -> field.kind().asks(field.options()) + ".";
+          case CASES -> "must be case references separated by commas, each listed once.";
+          case DOCUMENT -> "must be the number of a version. Leave it out for the latest.";
+          case CHOICE ->
+              "must be one of: "
+                  + String.join(", ", field.options().stream().map(o -> o.id()).toList())
+                  + ".";
+          case DAY ->
+              "must be a valid date, such as 2026-01-14, or a partial date, such as"
+                  + " 2026-01 or 2026, "
+                  + years();
+          case MOMENT ->
+              "must be a valid date, such as 2026-01-14, or a time with its offset, " + years();
+          case TEXT ->
+              "must be one line of no more than " + FieldKind.LONGEST_TEXT + " characters.";
+          case WEB_ADDRESS -> "must be a web address that starts with https://.";
+          case NARRATIVE ->
+              "must be text of no more than " + JsonRequest.MAX_NARRATIVE_LENGTH + " characters.";
+          case GROUP, CHRONOLOGY ->
+              "must be a list of entries, each with: "
+                  + field.parts().stream()
+                      .map(part -> part.field().id())
+                      .collect(Collectors.joining(", "))
+                  + ".";
+        };
+  }
+}

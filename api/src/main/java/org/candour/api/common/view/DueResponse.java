@@ -1,0 +1,62 @@
+package org.candour.api.common.view;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.problem.RuleResponse;
+import org.candour.engine.assessment.StepDeadline;
+
+/**
+ * An obligation and its deadline.
+ *
+ * @param says a summary as text, given even if there is no date yet
+ * @param day the due date, inclusive
+ * @param dueBefore the exclusive deadline
+ * @param opens for a time window, the calculation of its earliest date
+ * @param anchorPlace the sequence number of the entry it is counted from, or 0 if none
+ * @param nobody a message, if no user is available to do it
+ */
+public record DueResponse(
+    String review,
+    String step,
+    String stepName,
+    RuleResponse rule,
+    Owes owes,
+    boolean target,
+    StepDeadline.State state,
+    String says,
+    Optional<LocalDate> day,
+    Optional<Instant> dueBefore,
+    Optional<DeadlineCalculationResponse> reckoning,
+    Optional<DeadlineCalculationResponse> opens,
+    long anchorPlace,
+    Optional<LocalDate> extendedFrom,
+    Optional<String> nobody) {
+
+  /** The responsible party: a code for filtering and a display name. */
+  public record Owes(String code, String name) {}
+
+  public static DueResponse of(StepDeadline due) {
+    return new DueResponse(
+        due.review(),
+        due.step(),
+        due.stepName(),
+        RuleResponse.of(due.rule()),
+        new Owes(due.responsibleParty(), due.owesName()),
+        due.target(),
+        due.state(),
+        due.saysWithClosure(),
+        due.day(),
+        due.dueBefore(),
+        due.calculation().map(DeadlineCalculationResponse::of),
+        due.opens().map(DeadlineCalculationResponse::of),
+        due.anchorPlace(),
+        due.extendedFrom(),
+        due.unassignedReason());
+  }
+
+  public static List<DueResponse> all(List<StepDeadline> due) {
+    return due.stream().map(DueResponse::of).toList();
+  }
+}

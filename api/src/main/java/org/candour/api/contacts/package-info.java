@@ -1,5 +1,0 @@
-/** REST endpoints for contact with the family and practitioners. */
-@NullMarked
-package org.candour.api.contacts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** REST endpoints for the documents of a review, their comments and their templates. */
-@NullMarked
-package org.candour.api.documents;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** REST endpoints for the family and the merged chronology of a case. */
-@NullMarked
-package org.candour.api.family;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * REST endpoints for files attached to cases, steps and meetings. May depend on the platform core
- * and on API packages that have no endpoints of their own.
- */
-@NullMarked
-package org.candour.api.files;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** REST endpoints for the reviews that a partnership imported from its own records. */
-@NullMarked
-package org.candour.api.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package org.candour.api.json;
-
-import org.candour.proof.ByteString;
-
-/** A response that has already been serialised for the client's API version. */
-public record SerialisedResponse(ByteString json) implements JsonResponse {}

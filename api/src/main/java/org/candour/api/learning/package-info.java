@@ -1,5 +1,0 @@
-/** The REST API for findings, bulletins, learning events, courses and surveys. */
-@NullMarked
-package org.candour.api.learning;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** REST endpoints for matters and their registers. */
-@NullMarked
-package org.candour.api.matters;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,80 @@
+package org.candour.api.meetings.business;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.BusinessCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.reviews.publication.PublicationService;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for the ordinary business of a meeting. */
+@Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class BusinessResource {
+
+  private static final OutcomeResponses<BusinessView> RESPONSES =
+      new OutcomeResponses<>(BusinessResponse::of, BusinessView::tag);
+
+  /** Body size limit in bytes. An entry may contain several narratives. */
+  static final int MAX_BODY_BYTES = 256 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject PublicationService publications;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @GET
+  public Response get() {
+    return RESPONSES.ok(open()).build();
+  }
+
+  /** Executes the command selected by {@code do}. */
+  @POST
+  @Path("entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = open().caller().who();
+    BusinessCommand command = BusinessCommandParser.read(json);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
+    return RESPONSES.toResponse(
+        publications
+            .ofMeeting(user, body, meeting)
+            .execute(command, CommandOptionsParser.checkIfMatchPresent(command, options)));
+  }
+
+  private BusinessView open() {
+    return casework
+        .business()
+        .view(callers.tenantUser(partnership), body, meeting)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,45 @@
+package org.candour.api.meetings.minutes;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.application.common.command.MinutesCommand;
+
+/** Parses requests for minutes commands. The {@code do} field selects the command. */
+public final class MinutesCommandParser {
+  private static final Map<String, Function<JsonRequest, MinutesCommand>> PARSERS =
+      new TreeMap<>(
+          Map.of(
+              "write-minutes",
+                  json ->
+                      new MinutesCommand.WriteMinutes(
+                          json.text("part"),
+                          json.optionalNarrative("text").orElse(""),
+                          json.text("seen")),
+              "send-minutes", json -> new MinutesCommand.SendMinutes(json.optionalPerson("chair")),
+              "confirm-minutes",
+                  json -> new MinutesCommand.AnswerMinutes(json.sequenceNumber("place"), true, ""),
+              "return-minutes",
+                  json ->
+                      new MinutesCommand.AnswerMinutes(
+                          json.sequenceNumber("place"), false, json.narrative("reason"))));
+
+  private MinutesCommandParser() {}
+
+  /** Returns the allowed values of {@code do}. */
+  public static Set<String> names() {
+    return PARSERS.keySet();
+  }
+
+  /** Parses the command. Validation errors are collected in the form. */
+  static MinutesCommand read(JsonRequest json) {
+    return json.oneOf("do", PARSERS, MinutesCommandParser::placeholder).apply(json);
+  }
+
+  private static MinutesCommand placeholder(JsonRequest json) {
+    json.ignoreUnknownFields();
+    return new MinutesCommand.AnswerMinutes(0, false, "");
+  }
+}

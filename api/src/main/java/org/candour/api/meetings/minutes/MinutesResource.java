@@ -1,0 +1,123 @@
+package org.candour.api.meetings.minutes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.meetings.minutes.MinutesResponse.WaitingMinutes;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for meeting minutes. */
+@Path("partnerships/{partnership}")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class MinutesResource {
+  private static final String MEETING = "bodies/{body}/meetings/{meeting}/minutes";
+
+  private static final OutcomeResponses<MinutesView> RESPONSES =
+      new OutcomeResponses<>(MinutesResponse::of, MinutesView::tag);
+
+  /** Body size limit in bytes, enough for one section's narrative. */
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** Lists the minutes awaiting action by the caller. */
+  @GET
+  @Path("minutes")
+  public WaitingMinutes waiting() {
+    return MinutesResponse.of(casework.minutes().waiting(callers.caller(partnership).who()));
+  }
+
+  /** Returns the latest version available to the caller. */
+  @GET
+  @Path(MEETING)
+  public Response newest(@PathParam("body") String body, @PathParam("meeting") String meeting) {
+    return RESPONSES.ok(view(body, meeting, Optional.empty())).build();
+  }
+
+  /** Edits, sends, confirms or returns the minutes, as selected by {@code do}. */
+  @POST
+  @Path(MEETING + "/entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response write(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      JsonRequest json,
+      @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    view(body, meeting, Optional.empty());
+    MinutesCommand command = MinutesCommandParser.read(json);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
+    return RESPONSES.toResponse(casework.minutes().execute(user, body, meeting, command, options));
+  }
+
+  /** Returns the given version. */
+  @GET
+  @Path(MEETING + "/versions/{version}")
+  public Response version(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      @PathParam("version") int version) {
+    return RESPONSES.ok(view(body, meeting, Optional.of(version))).build();
+  }
+
+  /** Returns a version as a tagged PDF. */
+  @GET
+  @Path(MEETING + "/versions/{version}/pdf")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response pdf(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      @PathParam("version") int version) {
+    return DownloadResponses.pdf(MinutesPaper.of(view(body, meeting, Optional.of(version))));
+  }
+
+  /** Returns a version as a Word document. */
+  @GET
+  @Path(MEETING + "/versions/{version}/word")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response word(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      @PathParam("version") int version) {
+    return DownloadResponses.word(MinutesPaper.of(view(body, meeting, Optional.of(version))));
+  }
+
+  private MinutesView view(String body, String meeting, Optional<Integer> version) {
+    return casework
+        .minutes()
+        .view(callers.tenantUser(partnership), body, meeting, version)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,96 @@
+package org.candour.api.meetings.packs;
+
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.meetings.packs.PackService;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+
+/** Base REST endpoint for the packs of a meeting or a review. */
+public abstract class AbstractPacksResource {
+  @Inject ApiCallerResolver callers;
+  @Inject PackService packs;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  abstract PackTarget target();
+
+  @GET
+  @Heavy
+  public PacksResponse list() {
+    return packs
+        .list(callers.tenantUser(partnership), target())
+        .map(PacksResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Creates a pack from the material not yet in one. */
+  @POST
+  @Heavy
+  public Response create(@Context UriInfo here) {
+    return OutcomeResponses.createdWithoutETag(
+        packs.make(callers.tenantUser(partnership), target()),
+        here,
+        view -> Integer.toString(view.packs().size()),
+        PacksResponse::of);
+  }
+
+  @GET
+  @Path("{number}")
+  @Heavy
+  public PackResponse get(@PathParam("number") int number) {
+    return packs
+        .view(callers.tenantUser(partnership), target(), number)
+        .map(PackResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Saves the caller's private note on a part of the pack. */
+  @POST
+  @Path("{number}/notes")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(PackNoteRequestHandler.MAX_BODY_BYTES)
+  @Heavy
+  public PackResponse note(@PathParam("number") int number, JsonRequest json) {
+    return PackNoteRequestHandler.save(
+        packs, callers.tenantUser(partnership), target(), number, json);
+  }
+
+  /** Requests generation of the PDF. */
+  @POST
+  @Path("{number}/pdf")
+  @Heavy
+  public PackResponse requestPdf(@PathParam("number") int number) {
+    return packs
+        .requestPdf(callers.tenantUser(partnership), target(), number)
+        .map(PackResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Downloads the PDF once it has been generated. */
+  @GET
+  @Path("{number}/pdf")
+  @Produces(MediaType.WILDCARD)
+  public Response downloadPdf(@PathParam("number") int number) {
+    return packs
+        .open(callers.tenantUser(partnership), target(), number)
+        .map(DownloadResponses::pack)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,81 @@
+package org.candour.api.meetings.packs;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.view.FrameworkAnswerParsers;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PackCommand;
+import org.candour.application.meetings.packs.PackDispatch;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.http.Heavy;
+import org.eclipse.microprofile.config.Config;
+
+/** REST endpoint for a meeting's packs. */
+@Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/packs")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class MeetingPacksResource extends AbstractPacksResource {
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @Inject Config config;
+
+  @Override
+  PackTarget.OfMeeting target() {
+    return new PackTarget.OfMeeting(body, meeting);
+  }
+
+  /** Returns who the pack goes to and which tasks sending it completes. */
+  @GET
+  @Path("dispatch")
+  @Heavy
+  public PackDispatchResponse dispatch() {
+    return response(requireDispatch());
+  }
+
+  /** Sends the pack to the meeting's members. */
+  @POST
+  @Path("dispatch")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Heavy
+  public Response send(JsonRequest json, @Context HttpHeaders headers) {
+    PackCommand.SendPack command =
+        new PackCommand.SendPack(
+            FrameworkAnswerParsers.asks(requireDispatch().meeting().framework())
+                .parseAll(json, "answers"));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        packs.send(callers.tenantUser(partnership), target(), command, options),
+        Response.Status.OK,
+        this::response);
+  }
+
+  private PackDispatch requireDispatch() {
+    return packs
+        .dispatch(callers.tenantUser(partnership), target())
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  private PackDispatchResponse response(PackDispatch dispatch) {
+    return PackDispatchResponse.of(
+        dispatch, config.getOptionalValue("candour.mail.host", String.class).isPresent());
+  }
+}

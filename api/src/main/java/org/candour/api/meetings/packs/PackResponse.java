@@ -1,0 +1,171 @@
+package org.candour.api.meetings.packs;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.meetings.packs.PackCopyRow;
+import org.candour.application.meetings.packs.PackFailure;
+import org.candour.application.meetings.packs.PackView;
+import org.candour.document.pdf.Booklet.UnprintableReason;
+import org.candour.document.pdf.FrontSection;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.Remark;
+
+/**
+ * A pack as visible to the caller.
+ *
+ * @param pages the page count; 0 while the pack is being built
+ * @param pdf the progress of PDF generation; absent until it is requested
+ */
+public record PackResponse(
+    int number,
+    String title,
+    String marking,
+    Instant made,
+    int pages,
+    Optional<PackFileResponse> pdf,
+    List<FrontSectionResponse> frontSheet,
+    List<PackPartResponse> parts)
+    implements JsonResponse {
+
+  /** A group of lines on the front sheet. */
+  public record FrontSectionResponse(Optional<String> heading, List<FrontLineResponse> lines)
+      implements JsonResponse {}
+
+  /** A line on the front sheet. */
+  public record FrontLineResponse(String label, String text, boolean warning)
+      implements JsonResponse {}
+
+  /** The progress of PDF generation. */
+  public record PackFileResponse(
+      PackCopyRow.State state, int done, int parts, int percent, Optional<String> failure)
+      implements JsonResponse {}
+
+  /**
+   * A part of a pack. Only the page numbers are given for a part that the caller may not see.
+   *
+   * @param firstPage 0 if the part is not in the PDF
+   * @param source its origin and date
+   * @param reference the case reference; absent for a part about the meeting itself
+   * @param file the ID of an attached file
+   * @param notPrinted why that file is not included in the PDF
+   * @param remarks how the printed pages differ from that file
+   * @param note the caller's private note on it
+   */
+  public record PackPartResponse(
+      int firstPage,
+      int pages,
+      boolean shown,
+      Optional<String> title,
+      Optional<String> source,
+      Optional<String> reference,
+      Optional<String> file,
+      Optional<String> notPrinted,
+      Optional<String> remarks,
+      Optional<String> note,
+      List<PassageResponse> passages)
+      implements JsonResponse {}
+
+  /**
+   * A paragraph, a question and answer, or a table.
+   *
+   * @param onPages the page of each row, or of the whole passage
+   */
+  public record PassageResponse(
+      Optional<String> question,
+      Optional<String> text,
+      List<String> heads,
+      List<List<String>> rows,
+      List<Integer> onPages)
+      implements JsonResponse {}
+
+  static PackResponse of(PackView view) {
+    return new PackResponse(
+        view.number(),
+        view.cover().title(),
+        view.cover().marking(),
+        view.made(),
+        view.pages(),
+        view.file()
+            .map(
+                file ->
+                    new PackFileResponse(
+                        file.state(),
+                        file.done(),
+                        file.parts(),
+                        file.percent(),
+                        file.failure().map(PackFailure::message))),
+        view.cover().frontSheet().stream().map(PackResponse::section).toList(),
+        view.parts().stream().map(PackResponse::part).toList());
+  }
+
+  private static FrontSectionResponse section(FrontSection section) {
+    return new FrontSectionResponse(
+        nonEmpty(section.heading()),
+        section.lines().stream()
+            .map(line -> new FrontLineResponse(line.label(), line.text(), line.warning()))
+            .toList());
+  }
+
+  private static PackPartResponse part(PackView.Part part) {
+    return new PackPartResponse(
+        part.place().first(),
+        part.place().pages(),
+        part.shown(),
+        nonEmpty(part.title()),
+        nonEmpty(part.from()),
+        nonEmpty(part.caseReference()),
+        part.file().map(FileView::id),
+        part.shown() ? part.place().unfit().map(UnprintableReason::words) : Optional.empty(),
+        nonEmpty(Remark.words(part.place().remarks())),
+        nonEmpty(part.note()),
+        passages(part));
+  }
+
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
+  }
+
+  private static List<PassageResponse> passages(PackView.Part part) {
+    List<PassageResponse> all = new ArrayList<>();
+    int at = 0;
+    for (Passage passage : part.passages()) {
+      List<Integer> marks = part.place().marks();
+      int to = Math.min(marks.size(), at + passage.anchorCount());
+      all.add(of(passage, marks.subList(Math.min(at, to), to)));
+      at += passage.anchorCount();
+    }
+    return all;
+  }
+
+  /** Converts a passage for use outside a pack, without page numbers. */
+  public static PassageResponse passage(Passage passage) {
+    return of(passage, List.of());
+  }
+
+  private static PassageResponse of(Passage passage, List<Integer> pages) {
+    if (passage instanceof Passage.Answer answer) {
+      return new PassageResponse(
+          Optional.of(answer.question()), Optional.of(answer.text()), List.of(), List.of(), pages);
+    }
+    if (passage instanceof Passage.Heading heading) {
+      return new PassageResponse(
+          Optional.of(heading.text()), Optional.empty(), List.of(), List.of(), pages);
+    }
+    return passage instanceof Passage.Table table
+        ? new PassageResponse(
+            Optional.empty(), Optional.empty(), table.heads(), table.rows(), pages)
+        : new PassageResponse(
+            Optional.empty(),
+            Optional.of(
+                passage instanceof Passage.Points points
+                    ? String.join("\n", points.texts())
+                    : ((Passage.Words) passage).text()),
+            List.of(),
+            List.of(),
+            pages);
+  }
+}

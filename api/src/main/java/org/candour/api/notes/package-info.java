@@ -1,5 +1,0 @@
-/** REST endpoints for a user's private notes and tasks on cases. */
-@NullMarked
-package org.candour.api.notes;
-
-import org.jspecify.annotations.NullMarked;

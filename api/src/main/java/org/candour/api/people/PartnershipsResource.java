@@ -1,0 +1,34 @@
+package org.candour.api.people;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.Casework;
+
+/** REST endpoint listing the partnerships in which the caller has a role. */
+@Path("partnerships")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class PartnershipsResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** Lists them in name order. */
+  @GET
+  public Partnerships list() {
+    return new Partnerships(
+        casework.partnerships().of(callers.person()).stream()
+            .map(m -> new Partnership(m.partnership(), m.name()))
+            .toList());
+  }
+
+  public record Partnerships(List<Partnership> partnerships) implements JsonResponse {}
+
+  public record Partnership(String partnership, String name) {}
+}

@@ -1,0 +1,56 @@
+package org.candour.api.people.auth;
+
+import jakarta.security.enterprise.AuthenticationStatus;
+import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContext;
+import jakarta.security.enterprise.authentication.mechanism.http.HttpMessageContextWrapper;
+import jakarta.security.enterprise.identitystore.CredentialValidationResult;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/**
+ * Lets a request continue unauthenticated if its token is invalid. Never authenticates a caller by
+ * itself.
+ */
+final class AnonymousFallbackContext extends HttpMessageContextWrapper {
+  private final Instant now;
+  private final Consumer<CredentialValidationResult> accepted;
+  private final Runnable refused;
+
+  /**
+   * Wraps the context passed to the application server's JWT mechanism.
+   *
+   * @param accepted called when the token is valid
+   * @param refused called when the token is invalid
+   */
+  AnonymousFallbackContext(
+      HttpMessageContext context,
+      Instant now,
+      Consumer<CredentialValidationResult> accepted,
+      Runnable refused) {
+    super(context);
+    this.now = now;
+    this.accepted = accepted;
+    this.refused = refused;
+  }
+
+  /**
+   * Removes the principal of an invalid token. The server's mechanism has already added it to the
+   * subject, which alone would count as authenticated.
+   */
+  @Override
+  public AuthenticationStatus notifyContainerAboutLogin(CredentialValidationResult result) {
+    if (TokenValidator.of(result.getCallerPrincipal(), now)) {
+      accepted.accept(result);
+      return super.notifyContainerAboutLogin(result);
+    }
+    refused.run();
+    getClientSubject().getPrincipals().remove(result.getCallerPrincipal());
+    return doNothing();
+  }
+
+  @Override
+  public AuthenticationStatus responseUnauthorized() {
+    refused.run();
+    return doNothing();
+  }
+}

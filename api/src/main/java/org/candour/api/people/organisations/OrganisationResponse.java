@@ -1,0 +1,62 @@
+package org.candour.api.people.organisations;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.api.people.PeopleResponse;
+import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.people.organisations.DirectoryView;
+import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.domain.body.Organisation;
+
+/**
+ * A named organisation with its contacts.
+ *
+ * @param id its id, which is accepted wherever an agency id is
+ * @param link the invitation link of a contact just added, if the service sends no email
+ */
+public record OrganisationResponse(
+    String id,
+    String agency,
+    String name,
+    Optional<String> location,
+    String displayName,
+    Optional<String> mailbox,
+    Optional<String> telephone,
+    boolean archived,
+    List<ContactResponse> contacts,
+    Optional<PeopleResponse.InvitationLinkResponse> link)
+    implements JsonResponse {
+
+  /** A person with a current role at an agency or organisation. */
+  public record ContactResponse(
+      String person,
+      String name,
+      Optional<String> address,
+      Optional<String> telephone,
+      boolean invited) {
+    public static ContactResponse of(OrganisationContact contact) {
+      return new ContactResponse(
+          contact.person().value(),
+          contact.name(),
+          contact.address(),
+          contact.telephone(),
+          contact.invited());
+    }
+  }
+
+  static OrganisationResponse of(
+      Organisation organisation, DirectoryView view, Optional<IssuedInvitationLink> link) {
+    return new OrganisationResponse(
+        organisation.id(),
+        organisation.agency(),
+        organisation.name(),
+        Optional.of(organisation.location()).filter(location -> !location.isEmpty()),
+        organisation.displayName(),
+        organisation.mailbox(),
+        organisation.telephone(),
+        organisation.archived(),
+        view.contactsOf(organisation.id()).stream().map(ContactResponse::of).toList(),
+        link.map(PeopleResponse.InvitationLinkResponse::of));
+  }
+}

@@ -1,0 +1,112 @@
+package org.candour.api.people.organisations;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.api.common.json.WireCodes;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.OrganisationCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.EnrolledContact;
+import org.candour.application.people.organisations.DirectoryView;
+import org.candour.application.people.organisations.OrganisationService;
+import org.eclipse.microprofile.config.Config;
+
+/** REST endpoint for a partnership's directory of named organisations. */
+@Path("partnerships/{partnership}/organisations")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class OrganisationsResource {
+  private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject Config config;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** The values of {@code do}. */
+  enum Action {
+    ADD_ORGANISATION,
+    CHANGE_ORGANISATION,
+    ADD_CONTACT
+  }
+
+  /** The whole directory. */
+  public record Organisations(List<OrganisationResponse> organisations) implements JsonResponse {}
+
+  @GET
+  public Organisations list() {
+    DirectoryView view = open();
+    return new Organisations(
+        view.organisations().stream()
+            .map(organisation -> OrganisationResponse.of(organisation, view, Optional.empty()))
+            .toList());
+  }
+
+  /** Executes the command selected by {@code do}, and returns the organisation. */
+  @POST
+  @Path("entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    callers.caller(partnership);
+    OrganisationCommand command = read(json);
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.organisations().execute(user, command, options),
+        Response.Status.OK,
+        this::toResponse);
+  }
+
+  private OrganisationCommand read(JsonRequest json) {
+    boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    return switch (json.oneOf("do", ACTIONS, Action.ADD_ORGANISATION)) {
+      case ADD_ORGANISATION ->
+          new OrganisationCommand.AddOrganisation(
+              OrganisationParser.details(json), OrganisationParser.optionalContact(json), handOver);
+      case CHANGE_ORGANISATION ->
+          new OrganisationCommand.ChangeOrganisation(
+              json.text("organisation"), OrganisationParser.details(json), json.flag("archived"));
+      case ADD_CONTACT ->
+          new OrganisationCommand.AddContact(
+              json.text("organisation"), OrganisationParser.contact(json), handOver);
+    };
+  }
+
+  private OrganisationResponse toResponse(OrganisationService.Saved saved) {
+    DirectoryView view = open();
+    return OrganisationResponse.of(
+        view.find(saved.organisation()).orElseThrow(),
+        view,
+        saved.contact().flatMap(EnrolledContact::link));
+  }
+
+  private DirectoryView open() {
+    return casework
+        .organisations()
+        .view(callers.tenantUser(partnership))
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,103 @@
+package org.candour.api.policy;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
+import org.candour.application.policy.casemigration.DryRunView;
+import org.candour.engine.dryrun.CaseDifference;
+
+/**
+ * The findings so far of a dry run: what a policy would change for open cases.
+ *
+ * @param sha256 the hex digest of the policy text used
+ * @param others the number of changed or unmigratable cases that the caller cannot access
+ */
+public record CaseDryRunResponse(
+    TrialRow.State state,
+    String sha256,
+    String by,
+    Instant startedAt,
+    int cases,
+    int done,
+    int there,
+    int same,
+    int others,
+    List<Change> changes,
+    List<Staying> staying)
+    implements JsonResponse {
+
+  /**
+   * A difference and the cases it affects.
+   *
+   * @param unnamed anonymous counts of the other affected cases, given to users asked to approve
+   *     the policy
+   */
+  public record Change(
+      CaseDifference.Kind kind,
+      String says,
+      String review,
+      String step,
+      String rule,
+      Optional<String> owes,
+      Optional<String> by,
+      boolean overdue,
+      List<Case> cases,
+      List<Unnamed> unnamed) {
+    static Change of(DryRunView.ChangeView changeView) {
+      return new Change(
+          changeView.kind(),
+          changeView.describe(),
+          changeView.review(),
+          changeView.step(),
+          changeView.rule(),
+          nonEmpty(changeView.responsibleParty()),
+          nonEmpty(changeView.by()),
+          changeView.overdue(),
+          changeView.cases().stream()
+              .map(triedCase -> new Case(triedCase.reference(), triedCase.from(), triedCase.to()))
+              .toList(),
+          changeView.unnamed().stream()
+              .map(unnamed -> new Unnamed(unnamed.cases(), unnamed.from(), unnamed.to()))
+              .toList());
+    }
+  }
+
+  /** A case with its old and new due dates. */
+  public record Case(String reference, Optional<LocalDate> from, Optional<LocalDate> to) {}
+
+  /** A count of cases that the caller cannot access, with their old and new due dates. */
+  public record Unnamed(int cases, Optional<LocalDate> from, Optional<LocalDate> to) {}
+
+  /** A reason why cases cannot currently be migrated. */
+  public record Staying(String says, Optional<String> remedy, List<String> cases, int unnamed) {}
+
+  private static Optional<String> nonEmpty(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
+  }
+
+  public static CaseDryRunResponse of(DryRunView view) {
+    return new CaseDryRunResponse(
+        view.state(),
+        view.textHash().hex(),
+        view.by(),
+        view.startedAt(),
+        view.cases(),
+        view.done(),
+        view.there(),
+        view.same(),
+        view.others(),
+        view.changes().stream().map(Change::of).toList(),
+        view.staying().stream()
+            .map(
+                stayView ->
+                    new Staying(
+                        stayView.says(),
+                        nonEmpty(stayView.remedy()),
+                        stayView.references(),
+                        stayView.unnamed()))
+            .toList());
+  }
+}

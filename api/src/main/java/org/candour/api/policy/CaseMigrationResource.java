@@ -1,0 +1,148 @@
+package org.candour.api.policy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CaseMigrationCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.policy.VersionView;
+import org.candour.application.policy.casemigration.DryRunService;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.proof.ByteString;
+
+/**
+ * REST endpoint for dry runs of a published version against open cases, and for migrating cases to
+ * it.
+ */
+@Path("partnerships/{partnership}/frameworks")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class CaseMigrationResource {
+  private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,8}");
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("version")
+  String version = "";
+
+  private TenantUser tenantUser() {
+    return callers.tenantUser(partnership);
+  }
+
+  private int versionNumber() {
+    return Optional.of(version)
+        .filter(text -> NUMBER.matcher(text).matches())
+        .map(Integer::parseInt)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Starts a dry run on all open cases. */
+  @POST
+  @Path("{version}/cases")
+  @RateLimited(RateLimit.TRIAL)
+  public Response startDryRun() {
+    return Response.accepted(
+            CaseDryRunResponse.of(
+                casework
+                    .versions()
+                    .find(tenantUser(), versionNumber())
+                    .flatMap(VersionView::policy)
+                    .flatMap(
+                        policyText ->
+                            casework
+                                .trials()
+                                .begin(
+                                    tenantUser(),
+                                    DryRunService.version(versionNumber()),
+                                    ByteString.utf8(policyText.text())))
+                    .orElseThrow(ProblemException::notFound)))
+        .build();
+  }
+
+  /** Returns the dry run's progress and findings. */
+  @GET
+  @Path("{version}/cases")
+  public CaseDryRunResponse dryRunStatus() {
+    return casework
+        .trials()
+        .view(tenantUser(), DryRunService.version(versionNumber()))
+        .map(CaseDryRunResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Stops the dry run, keeping its findings so far. */
+  @POST
+  @Path("{version}/cases/stop")
+  public CaseDryRunResponse stopDryRun() {
+    casework.trials().stop(tenantUser(), DryRunService.version(versionNumber()));
+    return dryRunStatus();
+  }
+
+  /** Starts migrating the named cases or, if none are named, all eligible cases. */
+  @POST
+  @Path("{version}/moves")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @RateLimited(RateLimit.TRIAL)
+  public Response startMigration(JsonRequest json, @Context HttpHeaders headers) {
+    CaseMigrationCommand.MoveCases command =
+        new CaseMigrationCommand.MoveCases(versionNumber(), List.copyOf(json.texts("cases")));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.moves().begin(tenantUser(), command, options),
+        Response.Status.ACCEPTED,
+        CaseMigrationResponse::of);
+  }
+
+  /** Returns the migration's progress and the cases that could not be migrated. */
+  @GET
+  @Path("{version}/moves")
+  public CaseMigrationResponse migrationStatus() {
+    Caller caller = callers.caller(partnership);
+    int asked = versionNumber();
+    boolean published =
+        casework.partnerships().frameworks(caller.who()).stream()
+            .anyMatch(storedFramework -> storedFramework.version() == asked);
+    if (!published || !(caller.inBusinessUnit() || caller.scrutineer())) {
+      throw ProblemException.notFound();
+    }
+    return casework
+        .moves()
+        .view(caller.who(), asked)
+        .map(CaseMigrationResponse::of)
+        .orElseGet(() -> CaseMigrationResponse.none(asked));
+  }
+
+  /** Stops the migration. Cases still queued keep their current version. */
+  @POST
+  @Path("{version}/moves/stop")
+  public CaseMigrationResponse stopMigration() {
+    casework.moves().stop(tenantUser(), versionNumber());
+    return migrationStatus();
+  }
+}

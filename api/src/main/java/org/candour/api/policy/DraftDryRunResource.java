@@ -1,0 +1,62 @@
+package org.candour.api.policy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.policy.casemigration.DryRunService;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.proof.ByteString;
+
+/** REST endpoint for a dry run of a policy draft against open cases. */
+@Path("partnerships/{partnership}/drafts")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class DraftDryRunResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** Starts a dry run of the draft's latest text on all open cases. */
+  @POST
+  @Path("{draft}/trial")
+  @RateLimited(RateLimit.TRIAL)
+  public Response begin(
+      @PathParam("partnership") String partnership, @PathParam("draft") String draft) {
+    TenantUser user = callers.tenantUser(partnership);
+    ByteString text =
+        casework
+            .drafts()
+            .draft(user, draft)
+            .map(draftView -> ByteString.utf8(draftView.policy().text()))
+            .orElseThrow(ProblemException::notFound);
+    return Response.accepted(
+            CaseDryRunResponse.of(
+                casework
+                    .trials()
+                    .begin(user, DryRunService.draft(draft), text)
+                    .orElseThrow(ProblemException::notFound)))
+        .build();
+  }
+
+  /** Returns the dry run's progress and findings. */
+  @GET
+  @Path("{draft}/trial")
+  public CaseDryRunResponse status(
+      @PathParam("partnership") String partnership, @PathParam("draft") String draft) {
+    return casework
+        .trials()
+        .view(callers.tenantUser(partnership), DryRunService.draft(draft))
+        .map(CaseDryRunResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,139 @@
+package org.candour.api.policy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.config.FrameworkReadResult;
+import org.candour.config.FrameworkReader;
+import org.candour.config.UploadContext;
+import org.candour.config.calendar.BankHolidays;
+import org.candour.config.error.FrameworkError;
+import org.candour.config.example.ExampleResult;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+
+/**
+ * REST endpoint that checks a framework without publishing it, or runs examples against a published
+ * version. Returns all validation errors and runs every example in the engine. Nothing is stored.
+ */
+@Path("partnerships/{partnership}/frameworks")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class FrameworkCheckResource {
+  private static final String YAML = "application/yaml";
+  private static final int MAX_BODY_BYTES = 1024 * 1024;
+  private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
+
+  @Inject ApiCallerResolver callers;
+  @Inject PublishedFrameworkLoader published;
+  @Inject InstantSource clock;
+
+  /** Validates a whole framework and runs its examples. */
+  @POST
+  @Path("trial")
+  @RateLimited(RateLimit.TRIAL)
+  @Consumes(YAML)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Trial framework(@PathParam("partnership") String partnership, byte[] yaml) {
+    PartnershipId here = callers.caller(partnership).who().partnership();
+    return runExamples(
+        new FrameworkReader()
+            .read(yaml, UploadContext.to(here, LondonTime.dayOf(clock.instant()))));
+  }
+
+  /** Runs a separate document of examples against a published version. */
+  @POST
+  @Path("{version}/trial")
+  @RateLimited(RateLimit.TRIAL)
+  @Consumes(YAML)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Trial examples(
+      @PathParam("partnership") String partnership,
+      @PathParam("version") String version,
+      byte[] yaml) {
+    return runExamples(
+        new FrameworkReader().examples(published.load(callers.caller(partnership), version), yaml));
+  }
+
+  private static Trial runExamples(FrameworkReadResult reading) {
+    List<ExampleResponse> examples =
+        reading
+            .framework()
+            .map(
+                f ->
+                    reading
+                        .examples()
+                        .run(f, BankHolidays.of(f.bankHolidays()), TIME_LIMIT)
+                        .stream()
+                        .map(ExampleResponse::of)
+                        .toList())
+            .orElse(List.of());
+    return new Trial(
+        reading.frameworkErrors().isEmpty() && examples.stream().allMatch(ExampleResponse::holds),
+        reading.frameworkErrors().stream().map(DefectResponse::of).toList(),
+        reading.warnings().stream().map(DefectResponse::of).toList(),
+        examples);
+  }
+
+  /**
+   * The result of a check.
+   *
+   * @param sound whether there are no validation errors and all examples pass
+   * @param warnings non-blocking issues, reported only for a document without errors
+   */
+  public record Trial(
+      boolean sound,
+      List<DefectResponse> defects,
+      List<DefectResponse> warnings,
+      List<ExampleResponse> examples)
+      implements JsonResponse {}
+
+  /** A validation error with its location and suggested fix. */
+  public record DefectResponse(String path, int line, int column, String says, String mend) {
+    public static DefectResponse of(FrameworkError error) {
+      return new DefectResponse(
+          error.place().path(),
+          error.place().line(),
+          error.place().column(),
+          error.message(),
+          error.suggestedFix());
+    }
+  }
+
+  /**
+   * The result of one example.
+   *
+   * @param rules the rules it covers
+   * @param differences how the outcome differed from what was expected
+   */
+  public record ExampleResponse(
+      String id,
+      String name,
+      int line,
+      List<String> rules,
+      boolean holds,
+      List<String> differences) {
+    static ExampleResponse of(ExampleResult result) {
+      return new ExampleResponse(
+          result.id(),
+          result.name(),
+          result.place().line(),
+          result.rules().stream().sorted().toList(),
+          result.passed(),
+          result.differences());
+    }
+  }
+}

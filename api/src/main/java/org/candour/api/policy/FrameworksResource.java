@@ -1,0 +1,83 @@
+package org.candour.api.policy;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.StoredFramework;
+
+/** REST endpoint for the published versions of a partnership's framework. */
+@Path("partnerships/{partnership}/frameworks")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class FrameworksResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  /** Lists all versions, oldest first. */
+  @GET
+  public Versions list(@PathParam("partnership") String partnership) {
+    Caller caller = callers.caller(partnership);
+    return new Versions(stored(caller).stream().map(f -> version(f, caller)).toList());
+  }
+
+  /** Returns one version with its text. */
+  @GET
+  @Path("{version}")
+  public Published get(
+      @PathParam("partnership") String partnership, @PathParam("version") String version) {
+    Caller caller = callers.caller(partnership);
+    return stored(caller).stream()
+        .filter(f -> Integer.toString(f.version()).equals(version))
+        .findFirst()
+        .map(f -> new Published(version(f, caller), f.text().utf8()))
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  private List<StoredFramework> stored(Caller caller) {
+    return casework.partnerships().frameworks(caller.who());
+  }
+
+  private static Version version(StoredFramework stored, Caller caller) {
+    boolean inForce = stored.version() == caller.framework().version();
+    return new Version(
+        stored.version(),
+        inForce,
+        stored.inForceFrom(),
+        stored.publishedAt(),
+        inForce ? Optional.of(caller.framework().changes()) : Optional.empty(),
+        stored.sha256().hex());
+  }
+
+  public record Versions(List<Version> versions) implements JsonResponse {}
+
+  /**
+   * A published version.
+   *
+   * @param inForce whether it is in force today
+   * @param changes its summary of changes, given only for the version in force
+   * @param sha256 the hex digest of the published text
+   */
+  public record Version(
+      int version,
+      boolean inForce,
+      LocalDate inForceFrom,
+      Instant publishedAt,
+      Optional<String> changes,
+      String sha256) {}
+
+  /** A version with its published YAML. */
+  public record Published(Version version, String text) implements JsonResponse {}
+}

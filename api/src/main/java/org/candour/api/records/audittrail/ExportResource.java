@@ -1,0 +1,60 @@
+package org.candour.api.records.audittrail;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.records.audittrail.CaseExportService;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+
+/**
+ * REST endpoint that exports a case, or the proof of one decision, as a file that can be verified
+ * offline.
+ */
+@Path("partnerships/{partnership}/cases")
+@Produces("application/zip")
+@RequestScoped
+public class ExportResource {
+  @Inject ApiCallerResolver callers;
+  @Inject CaseExportService exports;
+
+  /** Exports everything in the case that the caller may see. */
+  @GET
+  @Path("{reference}/export")
+  @RateLimited(RateLimit.EXPORT)
+  public Response export(
+      @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
+    return file(exports.ofCase(callers.caller(partnership).who(), reference));
+  }
+
+  /** Exports the proof of the decision recorded in an entry. */
+  @GET
+  @Path("{reference}/decisions/{place}/proof")
+  @RateLimited(RateLimit.EXPORT)
+  public Response proof(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      @PathParam("place") String place) {
+    if (!place.matches("[1-9][0-9]{0,8}")) {
+      throw ProblemException.notFound();
+    }
+    return file(
+        exports.ofDecision(callers.caller(partnership).who(), reference, Long.parseLong(place)));
+  }
+
+  private static Response file(Optional<CaseExportService.Download> file) {
+    CaseExportService.Download export = file.orElseThrow(ProblemException::notFound);
+    return Response.ok(export.content().array())
+        .header(
+            HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + export.plainName() + "\"")
+        .build();
+  }
+}

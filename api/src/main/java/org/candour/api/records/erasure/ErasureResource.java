@@ -1,0 +1,130 @@
+package org.candour.api.records.erasure;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.StoredData;
+import org.candour.http.MaxBodySize;
+
+/** Lists, previews and erases stored data. For the business unit only. */
+@Path("partnerships/{partnership}/erasure")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ErasureResource {
+  private static final String CASE = "cases/{reference}";
+  private static final String MEETING = "bodies/{body}/meetings/{meeting}";
+  private static final int LARGEST_BODY = 128 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  @Path(CASE)
+  public StoredDataResponse listCase(
+      @PathParam("reference") String reference,
+      @QueryParam("items") @DefaultValue("") String items) {
+    return list(new ErasureScope.Case(reference), items);
+  }
+
+  @POST
+  @Path(CASE)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(LARGEST_BODY)
+  public Response eraseInCase(
+      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Case(reference), json, headers);
+  }
+
+  @GET
+  @Path(MEETING)
+  public StoredDataResponse listMeeting(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      @QueryParam("items") @DefaultValue("") String items) {
+    return list(new ErasureScope.Meeting(body, meeting), items);
+  }
+
+  @POST
+  @Path(MEETING)
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(LARGEST_BODY)
+  public Response eraseInMeeting(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      JsonRequest json,
+      @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Meeting(body, meeting), json, headers);
+  }
+
+  @GET
+  public StoredDataResponse listPartnership(@QueryParam("items") @DefaultValue("") String items) {
+    return list(new ErasureScope.Partnership(), items);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(LARGEST_BODY)
+  public Response eraseInPartnership(JsonRequest json, @Context HttpHeaders headers) {
+    return erase(new ErasureScope.Partnership(), json, headers);
+  }
+
+  private StoredDataResponse list(ErasureScope scope, String items) {
+    TenantUser user = callers.tenantUser(partnership);
+    StoredData data = casework.erasure().list(user, scope).orElseThrow(ProblemException::notFound);
+    if (items.isBlank()) {
+      return StoredDataResponse.of(data, Optional.empty());
+    }
+    Set<String> selected = Set.copyOf(List.of(items.split(",", -1)));
+    if (!data.items().stream().map(StoredData.Item::id).toList().containsAll(selected)) {
+      throw InvalidRequestException.of(
+          "items", "“items” must be a comma-separated list of ids from this list.");
+    }
+    return StoredDataResponse.of(data, casework.erasure().preview(user, scope, selected));
+  }
+
+  private Response erase(ErasureScope scope, JsonRequest json, HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    Set<String> items = json.texts("items");
+    if (items.isEmpty()) {
+      json.addError("items", "is missing or empty.", "Send the id of at least one item.");
+    }
+    ErasureCommand.EraseItems command =
+        new ErasureCommand.EraseItems(items, json.narrative("reason"));
+    json.oneOf("confirm", Map.of("cannot be undone", true), true);
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.erasure().erase(user, scope, command, options),
+        Response.Status.OK,
+        remaining -> StoredDataResponse.of(remaining, Optional.empty()));
+  }
+}

@@ -1,0 +1,142 @@
+package org.candour.api.records.retention;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.RetentionCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.http.MaxBodySize;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint with which the business unit manages record retention. */
+@Path("partnerships/{partnership}/retention")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class RetentionResource {
+  private static final String CASE = "cases/{reference}";
+  private static final String MEETING = "bodies/{body}/meetings/{meeting}";
+
+  /** Body size limit in bytes, enough for a narrative reason. */
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** Lists the records past their retention period and those on hold. */
+  @GET
+  public RetentionResponse.ListResponse list() {
+    TenantUser user = callers.tenantUser(partnership);
+    return casework
+        .retention()
+        .list(user)
+        .map(
+            all ->
+                RetentionResponse.ListResponse.of(
+                    all, casework.history().countDueForDisposal(user)))
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Returns a case's retention status. */
+  @GET
+  @Path(CASE)
+  public RetentionResponse ofCase(@PathParam("reference") String reference) {
+    return view(new RetainedRecordId.Case(reference));
+  }
+
+  /** Places or lifts a hold on a case, or erases it. */
+  @POST
+  @Path(CASE + "/entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response onCase(
+      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
+    return act(new RetainedRecordId.Case(reference), json, headers);
+  }
+
+  /** Returns a meeting's retention status. */
+  @GET
+  @Path(MEETING)
+  public RetentionResponse ofMeeting(
+      @PathParam("body") String body, @PathParam("meeting") String meeting) {
+    return view(new RetainedRecordId.Meeting(body, meeting));
+  }
+
+  /** Places or lifts a hold on a meeting, or erases it. */
+  @POST
+  @Path(MEETING + "/entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response onMeeting(
+      @PathParam("body") String body,
+      @PathParam("meeting") String meeting,
+      JsonRequest json,
+      @Context HttpHeaders headers) {
+    return act(new RetainedRecordId.Meeting(body, meeting), json, headers);
+  }
+
+  /**
+   * Returns a person's retention status. The ID is a query parameter because an OIDC subject may
+   * contain any character.
+   */
+  @GET
+  @Path("people")
+  public RetentionResponse ofPerson(@QueryParam("person") @Nullable String person) {
+    return view(person(person));
+  }
+
+  /** Places or lifts a hold on a person, or erases their personal data. */
+  @POST
+  @Path("people/entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response onPerson(
+      @QueryParam("person") @Nullable String person,
+      JsonRequest json,
+      @Context HttpHeaders headers) {
+    return act(person(person), json, headers);
+  }
+
+  private static RetainedRecordId person(@Nullable String id) {
+    return RetainedRecordId.Person.parse(id).orElseThrow(ProblemException::notFound);
+  }
+
+  private RetentionResponse view(RetainedRecordId recordId) {
+    return casework
+        .retention()
+        .view(callers.tenantUser(partnership), recordId)
+        .map(RetentionResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  private Response act(RetainedRecordId recordId, JsonRequest json, HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    RetentionCommand command = RetentionCommandParser.read(json);
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.retention().execute(user, recordId, command, options),
+        Response.Status.OK,
+        RetentionResponse::of);
+  }
+}

@@ -1,0 +1,162 @@
+package org.candour.api.records.subjectaccess;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.api.common.json.WireCodes;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.records.subjectaccess.Bundle;
+import org.candour.application.records.subjectaccess.BundlePreview;
+import org.candour.application.records.subjectaccess.NameRedactor;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.Selection;
+import org.candour.http.DownloadResponses;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+
+/** Subject access requests, for the business unit. All are POSTs, to keep names out of URLs. */
+@Path("partnerships/{partnership}/subject-access")
+@Consumes(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class SubjectAccessResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject AttachmentService attachments;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** The files of a selection and the names to suggest for redaction. */
+  public record PreviewResponse(
+      List<BundlePreview.FileLine> files,
+      List<String> names,
+      List<String> professionals,
+      List<String> omissions)
+      implements JsonResponse {}
+
+  /** One page of the records that mention a person. */
+  @POST
+  @Path("search")
+  @Produces(MediaType.APPLICATION_JSON)
+  @RateLimited(RateLimit.COMPARISON)
+  public PersonSearchResponse search(JsonRequest json) {
+    TenantUser user = businessUnit();
+    int page = json.optionalNumber("page").orElse(1);
+    return casework
+        .subjectAccess()
+        .search(user, query(json), page)
+        .map(PersonSearchResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** What a selection would put in a bundle. */
+  @POST
+  @Path("preview")
+  @Produces(MediaType.APPLICATION_JSON)
+  @RateLimited(RateLimit.COMPARISON)
+  public PreviewResponse preview(JsonRequest json) {
+    BundlePreview preview =
+        casework
+            .subjectAccess()
+            .preview(businessUnit(), selection(json))
+            .orElseThrow(ProblemException::notFound);
+    return new PreviewResponse(
+        preview.files(), preview.names(), preview.professionals(), preview.omissions());
+  }
+
+  /** The full bundle. */
+  @POST
+  @Path("bundle")
+  @Produces(Bundle.TYPE)
+  @RateLimited(RateLimit.EXPORT)
+  public Response bundle(JsonRequest json) {
+    return download(businessUnit(), selection(json), List.of());
+  }
+
+  /**
+   * The redacted copy. It has its own URL so that a forgotten field cannot send the full bundle.
+   */
+  @POST
+  @Path("redacted-bundle")
+  @Produces(Bundle.TYPE)
+  @RateLimited(RateLimit.EXPORT)
+  public Response redactedBundle(JsonRequest json) {
+    TenantUser user = businessUnit();
+    List<String> redact = List.copyOf(json.texts("redact"));
+    if (redact.isEmpty()) {
+      json.addError("redact", "is missing.", "Send at least one name.");
+    }
+    NameRedactor.problemWith(redact)
+        .ifPresent(problem -> json.addError("redact", "is not valid.", problem + "."));
+    return download(user, selection(json), redact);
+  }
+
+  private Response download(TenantUser user, Selection selection, List<String> redact) {
+    return casework
+        .subjectAccess()
+        .bundle(user, selection, redact, attachments)
+        .map(DownloadResponses::bundle)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  private TenantUser businessUnit() {
+    TenantUser user = callers.caller(partnership).who();
+    if (!casework.subjectAccess().isAllowed(user)) {
+      throw ProblemException.notFound();
+    }
+    return user;
+  }
+
+  /** Reads the person and finishes the form, so it is called last. */
+  private static PersonQuery query(JsonRequest json) {
+    List<String> names = List.copyOf(json.texts("names"));
+    PersonQuery.problemWith(names)
+        .ifPresent(problem -> json.addError("names", "is not valid.", problem + "."));
+    Optional<LocalDate> born = json.optionalDay("born");
+    json.validate();
+    return new PersonQuery(names, born);
+  }
+
+  private static Selection selection(JsonRequest json) {
+    Map<RecordId, Selection.Scope> records = new LinkedHashMap<>();
+    json.objects("records", SubjectAccessResource::choice).stream()
+        .flatMap(Optional::stream)
+        .forEach(choice -> records.put(choice.getKey(), choice.getValue()));
+    if (records.isEmpty() || records.size() > Selection.MAX_RECORDS) {
+      json.addError("records", "is not valid.", "Send 1 to " + Selection.MAX_RECORDS + " records.");
+    }
+    Set<String> omitted = json.texts("omitFiles");
+    return new Selection(query(json), records, omitted);
+  }
+
+  private static Optional<Map.Entry<RecordId, Selection.Scope>> choice(JsonRequest json) {
+    Optional<RecordId> id = RecordId.parse(json.text("id"));
+    Selection.Scope scope =
+        json.oneOf("include", WireCodes.all(Selection.Scope.class), Selection.Scope.EXTRACTS);
+    if (id.isEmpty()) {
+      json.addError("id", "is not the id of a record.", "Send the id of a search result.");
+    } else if (id.get().kind() == RecordId.Kind.MEETING && scope == Selection.Scope.WHOLE) {
+      json.addError("include", "cannot be “whole” for a meeting.", "Send “extracts”.");
+    }
+    return id.map(parsed -> Map.entry(parsed, scope));
+  }
+}

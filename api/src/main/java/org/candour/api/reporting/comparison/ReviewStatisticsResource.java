@@ -1,0 +1,44 @@
+package org.candour.api.reporting.comparison;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.time.InstantSource;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.common.command.InclusiveDateRange;
+import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint for the individual reviews behind a partnership's statistics. */
+@Path("partnerships/{partnership}/scrutiny")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ReviewStatisticsResource {
+  @Inject ApiCallerResolver callers;
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject InstantSource clock;
+
+  /** Available to users who scrutinise or administer the partnership. */
+  @GET
+  @RateLimited(RateLimit.COMPARISON)
+  public ReviewStatisticsResponse reviews(
+      @PathParam("partnership") String partnership,
+      @QueryParam("from") @Nullable String from,
+      @QueryParam("to") @Nullable String to) {
+    InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
+    return ReviewStatisticsResponse.of(
+        period.from(),
+        period.to(),
+        scrutiny
+            .reviews(callers.caller(partnership).who(), period)
+            .orElseThrow(ProblemException::notFound));
+  }
+}

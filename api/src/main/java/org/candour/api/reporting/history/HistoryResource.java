@@ -1,0 +1,107 @@
+package org.candour.api.reporting.history;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Optional;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.HistoryCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.MaxBodySize;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint that lists, shows and removes imported history. */
+@Path("partnerships/{partnership}/history")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class HistoryResource {
+  /** Enough for a narrative reason. */
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public PastReviewResponse.ListResponse list(
+      @QueryParam("disposal") @DefaultValue("") String disposal,
+      @QueryParam("page") @Nullable String page) {
+    if (!disposal.matches("|due")) {
+      throw InvalidRequestException.of("disposal", "“disposal” must be due, or left out.");
+    }
+    return casework
+        .history()
+        .list(callers.tenantUser(partnership), disposal.equals("due"), QueryParams.page(page))
+        .map(PastReviewResponse.ListResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @GET
+  @Path("reviews/{pastReview}")
+  public PastReviewResponse read(@PathParam("pastReview") String id) {
+    return casework
+        .history()
+        .view(callers.tenantUser(partnership), id)
+        .map(PastReviewResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Path("reviews/{pastReview}/removal")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response remove(
+      @PathParam("pastReview") String id,
+      @QueryParam("pastItem") @Nullable String item,
+      JsonRequest json,
+      @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    HistoryCommand.RemoveHistory command =
+        new HistoryCommand.RemoveHistory(
+            id, Optional.ofNullable(item), json.optionalNarrative("reason").orElse(""));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return removed(casework.history().remove(user, command, options));
+  }
+
+  @POST
+  @Path("removal")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response removeAll(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    HistoryCommand.RemoveAllHistory command =
+        new HistoryCommand.RemoveAllHistory(
+            json.number("reviews"), json.optionalNarrative("reason").orElse(""));
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return removed(casework.history().removeAll(user, command, options));
+  }
+
+  private static Response removed(Outcome<Integer> outcome) {
+    return OutcomeResponses.withoutETag(
+        outcome, Response.Status.OK, PastReviewResponse.RemovalResponse::new);
+  }
+}

@@ -1,0 +1,39 @@
+package org.candour.api.reporting.periodreports;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.application.common.command.PeriodReportCommand;
+
+/**
+ * Parses requests for commands on a report on a period. The {@code do} field selects the command.
+ */
+public final class PeriodReportCommandParser {
+
+  private static final Map<String, Function<JsonRequest, PeriodReportCommand>> PARSERS =
+      new TreeMap<>(
+          Map.of(
+              "write-section",
+              json ->
+                  new PeriodReportCommand.WriteSection(
+                      json.text("section"),
+                      json.optionalNarrative("text").orElse(""),
+                      json.optionalSequenceNumber("revision").orElse(0L)),
+              "request-section",
+              json ->
+                  new PeriodReportCommand.RequestSection(
+                      json.text("section"), json.person("author"), json.day("due"))));
+
+  private PeriodReportCommandParser() {}
+
+  /** Parses the command. Validation errors are collected in the request. */
+  static PeriodReportCommand read(JsonRequest json) {
+    return json.oneOf("do", PARSERS, PeriodReportCommandParser::placeholder).apply(json);
+  }
+
+  private static PeriodReportCommand placeholder(JsonRequest json) {
+    json.ignoreUnknownFields();
+    return new PeriodReportCommand.WriteSection("", "", 0);
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * REST endpoints for retention: expired records, holds and erasure of whole records. May depend on
- * the API's shared request, JSON and error handling, and on application services.
- */
-@NullMarked
-package org.candour.api.retention;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** REST endpoints for returns: agencies' responses to requests in a case. */
-@NullMarked
-package org.candour.api.returns;
-
-import org.jspecify.annotations.NullMarked;

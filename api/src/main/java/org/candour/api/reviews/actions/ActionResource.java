@@ -1,0 +1,77 @@
+package org.candour.api.reviews.actions;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.json.WireCodes;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for one action, available to its owner and to users with access to its case. */
+@Path("partnerships/{partnership}/cases/{reference}/actions/{action}")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ActionResource {
+  private static final int NARRATIVE = 128 * 1024;
+  private static final Map<String, Progress> PROGRESS = WireCodes.all(Progress.class);
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @PathParam("action")
+  String action = "";
+
+  /** Returns the action's current state. */
+  @GET
+  public ActionResponse read() {
+    return ActionResponse.of(requireAction(callers.tenantUser(partnership)));
+  }
+
+  /** Records a progress report from the owner or the business unit. */
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(NARRATIVE)
+  public Response report(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.tenantUser(partnership);
+    requireAction(user);
+    ActionReportCommand.ReportAction command =
+        new ActionReportCommand.ReportAction(
+            action, json.oneOf("progress", PROGRESS, Progress.UNDER_WAY), json.narrative("text"));
+    CommandOptions options = new CommandOptionsParser(headers).parse(json);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.actions().report(user, reference, command, options),
+        Response.Status.OK,
+        ActionResponse::of);
+  }
+
+  private ActionView requireAction(TenantUser user) {
+    return casework.actions().view(user, reference, action).orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,55 @@
+package org.candour.api.reviews.actions;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import java.util.Map;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.WireCodes;
+import org.candour.application.Casework;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint listing actions across all cases. */
+@Path("partnerships/{partnership}/actions")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ActionsResource {
+  private static final Map<String, ActionSearchCriteria.ProgressFilter> WHICH =
+      WireCodes.all(ActionSearchCriteria.ProgressFilter.class);
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** Returns a page of the actions visible to the caller, soonest due first. */
+  @GET
+  public ActionsResponse list(
+      @QueryParam("agency") @DefaultValue("") String agency,
+      @QueryParam("type") @DefaultValue("") String type,
+      @QueryParam("which") @DefaultValue("open") String which,
+      @QueryParam("text") @DefaultValue("") String text,
+      @QueryParam("page") @Nullable String page) {
+    if (!WHICH.containsKey(which)) {
+      throw InvalidRequestException.of(
+          "which", "“which” must be one of " + String.join(", ", WHICH.keySet()) + ".");
+    }
+    return ActionsResponse.of(
+        casework
+            .actions()
+            .list(
+                callers.caller(partnership).who(),
+                new ActionSearchCriteria(agency, type, WHICH.get(which), text),
+                QueryParams.page(page)));
+  }
+}

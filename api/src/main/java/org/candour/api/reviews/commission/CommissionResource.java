@@ -1,0 +1,82 @@
+package org.candour.api.reviews.commission;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonAnswerParser;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.reviews.commission.CommissionView;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.http.MaxBodySize;
+import org.eclipse.microprofile.config.Config;
+
+/** REST endpoint for the reviewers and costs of a case's reviews. */
+@Path("partnerships/{partnership}/cases/{reference}/commission")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class CommissionResource {
+  private static final int MAX_BODY_BYTES = 256 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject Config config;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @GET
+  public CommissionResponse read() {
+    return CommissionResponse.of(view());
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response execute(JsonRequest json, @Context HttpHeaders headers) {
+    CommissionView view = view();
+    Map<String, List<Field>> questions =
+        view.reviews().stream()
+            .flatMap(review -> review.step().asks().stream())
+            .map(PathwayQuestion::field)
+            .collect(Collectors.groupingBy(Field::id));
+    boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    CommissionCommand command =
+        CommissionCommandParser.read(json, new JsonAnswerParser(questions), handOver);
+    CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.commissions().execute(view.caseView().caller().who(), reference, command, options),
+        Response.Status.OK,
+        CommissionResponse::of);
+  }
+
+  private CommissionView view() {
+    return casework
+        .commissions()
+        .view(callers.tenantUser(partnership), reference)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

@@ -1,0 +1,61 @@
+package org.candour.api.reviews.contacts;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.contacts.ContactLetter;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+
+/**
+ * REST endpoint that reads contact with the family and practitioners, and drafts letters to them.
+ */
+@Path("partnerships/{partnership}/cases/{reference}/contacts")
+@RequestScoped
+public class ContactsResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @GET
+  @Produces(MediaType.APPLICATION_JSON)
+  public ContactsResponse read() {
+    return casework
+        .contacts()
+        .view(callers.tenantUser(partnership), reference)
+        .map(ContactsResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @GET
+  @Heavy
+  @Path("{member}/letters/{letter}")
+  public Response letter(
+      @PathParam("member") String member,
+      @PathParam("letter") String letter,
+      @QueryParam("format") @DefaultValue("") String format) {
+    TenantUser user = callers.tenantUser(partnership);
+    return ContactLetter.of(letter)
+        .flatMap(kind -> casework.contacts().letter(user, reference, member, kind))
+        .map(
+            paper ->
+                format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))
+        .orElseThrow(ProblemException::notFound);
+  }
+}

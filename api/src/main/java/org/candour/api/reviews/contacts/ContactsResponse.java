@@ -1,0 +1,123 @@
+package org.candour.api.reviews.contacts;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.api.cases.FactResponse;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.reviews.contacts.ContactLetter;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.validation.KnownEntry;
+
+/** The people whom a case's reviews contact, with what is owed and promised to them. */
+public record ContactsResponse(
+    Optional<PersonId> lead,
+    List<ContactResponse> people,
+    List<PromiseResponse> promises,
+    List<DateResponse> significantDates)
+    implements JsonResponse {
+
+  /** A family member or practitioner. */
+  public record ContactResponse(
+      String member,
+      String name,
+      String description,
+      boolean practitioner,
+      boolean doNotContact,
+      List<FactResponse> details,
+      List<OwedResponse> owed,
+      List<LogResponse> log,
+      List<String> letters) {}
+
+  /** A step that is owed to a person now. */
+  public record OwedResponse(String review, String step, String name) {}
+
+  /** One contact. It has no review, step or outcome if it belongs to no step. */
+  public record LogResponse(
+      long place,
+      EventTime when,
+      Optional<String> review,
+      Optional<String> step,
+      Optional<String> outcome,
+      Optional<String> note) {}
+
+  /** A promise to a member of the family. */
+  public record PromiseResponse(
+      String promise,
+      String member,
+      String text,
+      LocalDate due,
+      boolean open,
+      Optional<String> note) {}
+
+  /** A birthday or anniversary in the year ahead. */
+  public record DateResponse(LocalDate day, String description) {}
+
+  static ContactsResponse of(ContactsView view) {
+    return new ContactsResponse(
+        view.lead(),
+        view.contacts().people().stream().map(person -> person(view, person)).toList(),
+        view.contacts().promises().stream()
+            .map(
+                promise ->
+                    new PromiseResponse(
+                        promise.id(),
+                        promise.member(),
+                        promise.text().words(),
+                        promise.by(),
+                        promise.isOpen(),
+                        promise.outcome().map(Value::words)))
+            .toList(),
+        view.datesAhead().stream()
+            .map(date -> new DateResponse(date.day(), date.description()))
+            .toList());
+  }
+
+  private static ContactResponse person(ContactsView view, Contact person) {
+    return new ContactResponse(
+        person.id(),
+        person.name(),
+        person.description(),
+        person.isPractitioner(),
+        person.doNotContact(),
+        person.fields().stream()
+            .flatMap(
+                field ->
+                    Stream.ofNullable(person.details().get(field.id()))
+                        .map(
+                            value ->
+                                new FactResponse(
+                                    field.id(), field.label(), value, field.words(value))))
+            .toList(),
+        view.owedTo(person).stream()
+            .map(
+                step ->
+                    new OwedResponse(
+                        step.review().review(),
+                        step.status().step().id(),
+                        step.status().step().taskName()))
+            .toList(),
+        view.log(person).stream().map(ContactsResponse::contact).toList(),
+        ContactLetter.availableFor(view, person).stream().map(ContactLetter::code).toList());
+  }
+
+  private static LogResponse contact(KnownEntry known) {
+    Optional<ReviewStepKey> step = ReviewStepKey.from(known.what());
+    Map<String, Value> answers = known.what().answers();
+    return new LogResponse(
+        known.place(),
+        known.happened(),
+        step.map(ReviewStepKey::review),
+        step.map(ReviewStepKey::step),
+        Optional.ofNullable(answers.get(ContactFields.OUTCOME)).map(Value::words),
+        Optional.ofNullable(answers.get(ContactFields.NOTE)).map(Value::words));
+  }
+}

@@ -1,0 +1,71 @@
+package org.candour.api.reviews.documents;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommentCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for the documents of a review and the comments on their drafts. */
+@Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/documents")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ReviewDocumentsResource {
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @PathParam("review")
+  String review = "";
+
+  @GET
+  public ReviewDocumentsResponse list() {
+    return casework
+        .documents()
+        .view(callers.tenantUser(partnership), reference)
+        .filter(view -> view.caseView().assessment().review(review).isPresent())
+        .map(view -> ReviewDocumentsResponse.of(view, review, casework.documents()))
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  /** Circulates a draft, comments on it or answers a comment, as selected by {@code do}. */
+  @POST
+  @Path("{document}/entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response write(
+      @PathParam("document") String document, JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.caller(partnership).who();
+    CommentCommand command = CommentCommandParser.read(json, review, document);
+    CommandOptions options = new CommandOptionsParser(headers).sharing(json);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.documents().execute(user, reference, command, options),
+        Response.Status.OK,
+        view -> ReviewDocumentsResponse.of(view, review, casework.documents()));
+  }
+}

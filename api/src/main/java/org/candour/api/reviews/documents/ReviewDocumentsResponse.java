@@ -1,0 +1,134 @@
+package org.candour.api.reviews.documents;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.reviews.documents.DocumentService;
+import org.candour.application.reviews.documents.DocumentView;
+import org.candour.application.reviews.documents.DocumentsView;
+import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.engine.documents.Comments;
+import org.candour.engine.documents.DocumentVersion;
+
+/** The documents of a review that the caller may see. */
+public record ReviewDocumentsResponse(List<DocumentResponse> documents) implements JsonResponse {
+
+  /**
+   * A document.
+   *
+   * @param approved the number of the version that is signed off
+   */
+  public record DocumentResponse(
+      String document,
+      String name,
+      String step,
+      Optional<Integer> approved,
+      List<String> commentsFrom,
+      Optional<List<String>> missingSections,
+      List<VersionResponse> versions,
+      List<CirculationResponse> circulations,
+      List<CommentResponse> comments) {}
+
+  /** A version. Its name and hash are absent after erasure. */
+  public record VersionResponse(
+      int version,
+      Optional<String> agency,
+      DocumentView.Status status,
+      String file,
+      long place,
+      Optional<String> name,
+      Optional<String> sha256,
+      String by,
+      Instant attached) {}
+
+  /** A circulation for comment. */
+  public record CirculationResponse(
+      int version,
+      List<String> bodies,
+      LocalDate closes,
+      Optional<String> message,
+      List<String> awaited) {}
+
+  /** A comment, or a reply of “no comments”, with its answer. */
+  public record CommentResponse(
+      long comment,
+      int version,
+      boolean replaced,
+      String by,
+      Optional<String> agency,
+      Instant recorded,
+      boolean nothing,
+      Optional<String> where,
+      Optional<String> text,
+      Optional<Boolean> accepted,
+      Optional<String> reply) {}
+
+  static ReviewDocumentsResponse of(DocumentsView view, String review, DocumentService service) {
+    return new ReviewDocumentsResponse(
+        view.of(review).stream()
+            .map(document -> of(view, document, service.missingSections(view, document)))
+            .toList());
+  }
+
+  private static DocumentResponse of(
+      DocumentsView all, DocumentView view, Optional<List<String>> missingSections) {
+    ReviewDocument document = view.document();
+    return new DocumentResponse(
+        document.id(),
+        document.name(),
+        document.step().id(),
+        view.approved().map(approved -> approved.version().number()),
+        document.rules().commentsFrom(),
+        missingSections,
+        view.versions().stream().map(ReviewDocumentsResponse::of).toList(),
+        view.rounds().stream().map(ReviewDocumentsResponse::of).toList(),
+        view.comments().stream().map(comment -> of(all, view, comment)).toList());
+  }
+
+  private static VersionResponse of(DocumentView.Version shown) {
+    DocumentVersion version = shown.version();
+    return new VersionResponse(
+        version.number(),
+        version.agency(),
+        shown.status(),
+        version.file().id(),
+        version.place(),
+        ifAny(version.fileName()),
+        ifAny(version.sha256()),
+        shown.by(),
+        version.attached().recorded());
+  }
+
+  private static CirculationResponse of(DocumentView.Round shown) {
+    CommentEvent.DraftCirculated event = shown.round().event();
+    return new CirculationResponse(
+        event.version(),
+        List.copyOf(event.bodies()),
+        event.closes(),
+        ifAny(shown.round().message()),
+        shown.awaited());
+  }
+
+  private static CommentResponse of(
+      DocumentsView all, DocumentView view, Comments.Comment comment) {
+    return new CommentResponse(
+        comment.entry().place(),
+        comment.event().version(),
+        view.isOnReplacedVersion(comment),
+        all.author(comment.entry()),
+        comment.event().agency(),
+        comment.entry().metadata().recorded(),
+        comment.event().nothing(),
+        ifAny(comment.where()),
+        ifAny(comment.text()),
+        comment.reply().map(Comments.Reply::accepted),
+        comment.reply().flatMap(reply -> ifAny(reply.text())));
+  }
+
+  private static Optional<String> ifAny(String text) {
+    return Optional.of(text).filter(value -> !value.isEmpty());
+  }
+}

@@ -1,0 +1,49 @@
+package org.candour.api.reviews.publication;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.publication.PublicPageService;
+
+/** REST endpoint with which the business unit manages the public page. */
+@Path("partnerships/{partnership}/public-page")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class PublicPageResource {
+  @Inject ApiCallerResolver callers;
+  @Inject PublicPageService publicPage;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public PublicPageResponse read() {
+    return publicPage
+        .settings(callers.tenantUser(partnership))
+        .map(PublicPageResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  public Response turn(JsonRequest json) {
+    TenantUser user = callers.caller(partnership).who();
+    boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        publicPage.turn(user, on), Response.Status.OK, PublicPageResponse::of);
+  }
+}

@@ -1,0 +1,33 @@
+package org.candour.api.reviews.publication;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import org.candour.application.common.store.publication.ReleaseRow;
+import org.candour.domain.pathway.ReleaseKind;
+
+/** The public copy of a release. */
+public record PublicReleaseResponse(
+    String id,
+    ReleaseKind kind,
+    String title,
+    LocalDate date,
+    int edition,
+    Instant updated,
+    boolean withdrawn,
+    Optional<String> address,
+    Optional<String> reference) {
+
+  static PublicReleaseResponse of(ReleaseRow row, Optional<String> reference) {
+    return new PublicReleaseResponse(
+        row.id(),
+        row.kind(),
+        row.title(),
+        row.date(),
+        row.edition(),
+        row.updated(),
+        row.withdrawn(),
+        Optional.of(row.address()).filter(address -> !address.isEmpty()),
+        reference);
+  }
+}

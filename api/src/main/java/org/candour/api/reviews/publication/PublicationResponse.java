@@ -1,0 +1,179 @@
+package org.candour.api.reviews.publication;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.identifiers.IdentifierKind;
+import org.candour.application.reviews.publication.PublicationView;
+import org.candour.application.reviews.publication.ReleaseSearch;
+import org.candour.application.reviews.publication.ReleaseView;
+import org.candour.document.inspect.TextLocation;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.contacts.SignificantDate;
+import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.publication.ReleaseStatus;
+
+/** What a case's reviews publish, as visible to the caller. */
+public record PublicationResponse(
+    boolean publicPage, List<FamilyDateResponse> familyDates, List<ReleaseResponse> releases)
+    implements JsonResponse {
+
+  /** A birthday or anniversary in the coming weeks. */
+  public record FamilyDateResponse(LocalDate day, String description, boolean nearToday) {}
+
+  /** What one step publishes. */
+  public record ReleaseResponse(
+      String review,
+      String step,
+      ReleaseStatus.Stage stage,
+      boolean ruledOut,
+      List<ChecklistResponse> checklist,
+      List<FileResponse> files,
+      Optional<ContentResponse> draft,
+      List<String> problems,
+      Optional<List<SearchResponse>> search,
+      Optional<List<SoughtResponse>> searchedFor,
+      List<CheckerResponse> checkers,
+      Optional<String> awaiting,
+      Optional<PublicReleaseResponse> published,
+      Optional<LocalDate> earliestRemoval,
+      boolean keptAfterErasure) {
+
+    static ReleaseResponse of(ReleaseView release, CaseView view) {
+      ReleaseStatus status = release.status();
+      return new ReleaseResponse(
+          status.key().review(),
+          status.key().step(),
+          status.stage(),
+          release.isRuledOut(),
+          release.checklist().stream()
+              .map(
+                  item ->
+                      new ChecklistResponse(
+                          item.name(),
+                          item.state(),
+                          item.detail(),
+                          item.step(),
+                          item.rule().id().value()))
+              .toList(),
+          release.offered().stream()
+              .map(
+                  file ->
+                      new FileResponse(
+                          file.file().place(), file.file().name(), file.label(), file.version()))
+              .toList(),
+          status
+              .draft()
+              .map(
+                  draft ->
+                      new ContentResponse(
+                          draft.number(),
+                          draft.event().answer(),
+                          draft.event().files(),
+                          draft.title(),
+                          draft.summary(),
+                          draft.reviewer(),
+                          draft.editionNote(),
+                          draft.themes(),
+                          draft.otherNames())),
+          release.problems().stream().map(Reason::says).toList(),
+          release.search().map(search -> search.parts().stream().map(SearchResponse::of).toList()),
+          release
+              .search()
+              .map(
+                  search ->
+                      search.searchedFor().stream()
+                          .map(sought -> new SoughtResponse(sought.kind(), sought.details()))
+                          .toList()),
+          release.checkers().stream()
+              .map(
+                  person ->
+                      new CheckerResponse(
+                          person.value(),
+                          view.names().getOrDefault(person.value(), person.value())))
+              .toList(),
+          status.assignee().map(PersonId::value),
+          release
+              .published()
+              .map(row -> PublicReleaseResponse.of(row, Optional.of(view.reference()))),
+          release.earliestRemoval(),
+          status.kept());
+    }
+  }
+
+  /** One thing that the policy requires first. */
+  public record ChecklistResponse(
+      String name,
+      PublicationChecklist.State state,
+      String detail,
+      Optional<String> step,
+      String rule) {}
+
+  /** A file that may be published. */
+  public record FileResponse(long place, String name, String label, Optional<Integer> version) {}
+
+  /** The content of the next edition. */
+  public record ContentResponse(
+      long number,
+      Optional<String> answer,
+      List<Long> files,
+      String title,
+      String summary,
+      String reviewer,
+      String editionNote,
+      List<String> themes,
+      String otherNames) {}
+
+  /** The details of one kind that were searched for. */
+  public record SoughtResponse(IdentifierKind kind, List<String> details) {}
+
+  /** What the search found in one file, or in the public page's text. */
+  public record SearchResponse(
+      String name, int total, List<MatchResponse> matches, List<String> unchecked) {
+    static SearchResponse of(ReleaseSearch.Part part) {
+      return new SearchResponse(
+          part.name(),
+          part.total(),
+          part.matches().stream()
+              .map(
+                  match ->
+                      new MatchResponse(
+                          match.kind(),
+                          match.location(),
+                          match.page(),
+                          match.before(),
+                          match.found(),
+                          match.after()))
+              .toList(),
+          part.unchecked());
+    }
+  }
+
+  /** A detail of the case that was found. */
+  public record MatchResponse(
+      IdentifierKind kind,
+      TextLocation location,
+      Optional<Integer> page,
+      String before,
+      String found,
+      String after) {}
+
+  /** A person who can be asked to confirm. */
+  public record CheckerResponse(String person, String name) {}
+
+  static PublicationResponse of(PublicationView view) {
+    List<SignificantDate> near = view.datesNear(view.today());
+    return new PublicationResponse(
+        view.publicPage(),
+        view.familyDates().stream()
+            .map(
+                date -> new FamilyDateResponse(date.day(), date.description(), near.contains(date)))
+            .toList(),
+        view.releases().stream()
+            .map(release -> ReleaseResponse.of(release, view.caseView()))
+            .toList());
+  }
+}

@@ -1,0 +1,76 @@
+package org.candour.api.reviews.reports;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import java.util.Base64;
+import java.util.Optional;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.proof.ByteString;
+
+/** REST endpoint for the contact details and logo on a partnership's letters and reports. */
+@Path("partnerships/{partnership}/letterhead")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class LetterheadResource {
+
+  /** Enough for the largest logo in Base64. */
+  private static final int MAX_BODY_BYTES = 1536 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public LetterheadResponse read() {
+    return casework
+        .letterhead()
+        .find(callers.tenantUser(partnership))
+        .map(LetterheadResponse::of)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  @Heavy
+  public Response save(JsonRequest json) {
+    TenantUser user = callers.caller(partnership).who();
+    LetterheadService.Update update =
+        new LetterheadService.Update(
+            json.optionalNarrative("address").orElse(""),
+            json.optionalText("telephone").orElse(""),
+            json.optionalText("email").orElse(""),
+            json.optionalLongText("logo", MAX_BODY_BYTES).flatMap(logo -> decode(logo, json)),
+            json.flag("removeLogo"));
+    json.validate();
+    return OutcomeResponses.withoutETag(
+        casework.letterhead().save(user, update), Response.Status.OK, LetterheadResponse::of);
+  }
+
+  private static Optional<ByteString> decode(String logo, JsonRequest json) {
+    try {
+      return Optional.of(ByteString.of(Base64.getDecoder().decode(logo)));
+    } catch (IllegalArgumentException malformed) {
+      json.addError("logo", "is not Base64.", "Send the PNG or JPEG file in Base64.");
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package org.candour.api.reviews.reports;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.application.common.command.ReportCommand;
+
+/** Parses requests for report commands. The {@code do} field selects the command. */
+public final class ReportCommandParser {
+
+  private static final Map<String, BiFunction<JsonRequest, String, ReportCommand>> PARSERS =
+      new TreeMap<>(
+          Map.of(
+              "save-section",
+              (json, review) ->
+                  section(json, review, Optional.of(json.optionalNarrative("text").orElse(""))),
+              "redraft-section",
+              (json, review) -> section(json, review, Optional.empty()),
+              "submit-report",
+              (json, review) ->
+                  new ReportCommand.SubmitReport(review, json.optionalPerson("chair")),
+              "sign-off-report",
+              (json, review) ->
+                  new ReportCommand.SignOffReport(review, json.sequenceNumber("submission")),
+              "return-report",
+              (json, review) ->
+                  new ReportCommand.ReturnReport(
+                      review, json.sequenceNumber("submission"), json.narrative("reason"))));
+
+  private ReportCommandParser() {}
+
+  /** Returns the allowed values of {@code do}. */
+  public static Set<String> names() {
+    return PARSERS.keySet();
+  }
+
+  /** Parses the command. Validation errors are collected in the form. */
+  static ReportCommand read(JsonRequest json, String review) {
+    return json.oneOf("do", PARSERS, ReportCommandParser::placeholder).apply(json, review);
+  }
+
+  private static ReportCommand section(JsonRequest json, String review, Optional<String> text) {
+    return new ReportCommand.SaveReportSection(
+        review, json.text("section"), text, json.optionalSequenceNumber("revision").orElse(0L));
+  }
+
+  private static ReportCommand placeholder(JsonRequest json, String review) {
+    json.ignoreUnknownFields();
+    return new ReportCommand.SubmitReport(review, Optional.empty());
+  }
+}

@@ -1,0 +1,99 @@
+package org.candour.api.reviews.reports;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.Response;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.CommandOptionsParser;
+import org.candour.api.common.filter.OutcomeResponses;
+import org.candour.api.common.json.JsonRequest;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+
+/** REST endpoint for the report that a review sends to an outside body. */
+@Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/report")
+@Produces(MediaType.APPLICATION_JSON)
+@RequestScoped
+public class ReportResource {
+
+  private static final OutcomeResponses<ReportView> RESPONSES =
+      new OutcomeResponses<>(ReportResponse::of, report -> report.caseView().tag());
+
+  private static final int MAX_BODY_BYTES = 128 * 1024;
+
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @PathParam("review")
+  String review = "";
+
+  @GET
+  public Response read() {
+    return RESPONSES
+        .ok(
+            casework
+                .reports()
+                .view(callers.tenantUser(partnership), reference, review)
+                .orElseThrow(ProblemException::notFound))
+        .build();
+  }
+
+  /** Edits, submits, signs off or returns the report, as selected by {@code do}. */
+  @POST
+  @Path("entries")
+  @Consumes(MediaType.APPLICATION_JSON)
+  @MaxBodySize(MAX_BODY_BYTES)
+  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = callers.caller(partnership).who();
+    ReportCommand command = ReportCommandParser.read(json, review);
+    CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
+    json.validate();
+    return RESPONSES.toResponse(casework.reports().execute(user, reference, command, options));
+  }
+
+  @GET
+  @Path("word")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response word() {
+    return DownloadResponses.word(paper());
+  }
+
+  @GET
+  @Path("pdf")
+  @Produces(MediaType.WILDCARD)
+  @Heavy
+  public Response pdf() {
+    return DownloadResponses.pdf(paper());
+  }
+
+  private GeneratedPaper paper() {
+    return casework
+        .reports()
+        .paper(callers.tenantUser(partnership), reference, review)
+        .orElseThrow(ProblemException::notFound);
+  }
+}

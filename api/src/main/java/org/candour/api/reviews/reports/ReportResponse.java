@@ -1,0 +1,89 @@
+package org.candour.api.reviews.reports;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.api.common.json.JsonResponse;
+import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.reports.ReportStatus;
+
+/** A review's report as visible to the caller. */
+public record ReportResponse(
+    String name,
+    String recipient,
+    Optional<String> address,
+    ReportStatus.State state,
+    boolean decided,
+    boolean outdated,
+    Optional<Long> submission,
+    Optional<String> awaiting,
+    Optional<ActResponse> signOff,
+    Optional<String> requestedChanges,
+    List<SectionResponse> sections,
+    List<SignerResponse> signers,
+    boolean canEdit,
+    boolean canSignOff)
+    implements JsonResponse {
+
+  /** Who did something to the report, and when. */
+  public record ActResponse(String name, String role, Instant at) {
+    static ActResponse of(ReportView.Act act) {
+      return new ActResponse(act.name(), act.role(), act.at());
+    }
+  }
+
+  /** A person who can be asked to sign the report off. */
+  public record SignerResponse(String person, String name) {}
+
+  /** A table that is built from the record. */
+  public record TableResponse(String name, List<String> columns, List<List<String>> rows) {}
+
+  /** One section. */
+  public record SectionResponse(
+      String section,
+      String name,
+      Optional<String> hint,
+      boolean optional,
+      List<TableResponse> tables,
+      String text,
+      Optional<Long> revision,
+      Optional<ActResponse> edited) {
+
+    static SectionResponse of(ReportSection section) {
+      return new SectionResponse(
+          section.id(),
+          section.template().name(),
+          section.template().hint(),
+          section.template().optional(),
+          Stream.concat(section.leadingTables().stream(), section.trailingTables().stream())
+              .map(table -> new TableResponse(table.name(), table.heads(), table.rows()))
+              .toList(),
+          section.text(),
+          Optional.of(section.revision()).filter(revision -> revision > 0),
+          section.edit().map(ActResponse::of));
+    }
+  }
+
+  static ReportResponse of(ReportView report) {
+    return new ReportResponse(
+        report.template().name(),
+        report.template().recipient(),
+        report.template().address(),
+        report.state(),
+        report.decided(),
+        report.outdated(),
+        report.submission(),
+        report.status().awaitedChair().map(PersonId::value),
+        report.signOff().map(ActResponse::of),
+        report.requestedChanges(),
+        report.sections().stream().map(SectionResponse::of).toList(),
+        report.signers().stream()
+            .map(person -> new SignerResponse(person.value(), report.nameOf(person)))
+            .toList(),
+        report.canEdit(),
+        report.canSignOff());
+  }
+}

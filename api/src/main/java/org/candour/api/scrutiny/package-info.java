@@ -1,5 +1,0 @@
-/** REST endpoints for scrutiny: comparisons, review statistics and audit samples. */
-@NullMarked
-package org.candour.api.scrutiny;
-
-import org.jspecify.annotations.NullMarked;

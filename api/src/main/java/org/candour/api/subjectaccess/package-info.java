@@ -1,5 +1,0 @@
-/** Subject access requests in the REST API. */
-@NullMarked
-package org.candour.api.subjectaccess;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Response records shared by several API endpoints, mirroring the engine's results field by field.
- * May depend on the platform core and on the API's JSON and error handling.
- */
-@NullMarked
-package org.candour.api.view;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package org.candour.api.work.worklist;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.api.cases.ReviewProgressResponse;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.progress.OpenTaskRow;
+
+/**
+ * A task that can be done now.
+ *
+ * @param review absent for a duty of the case itself
+ * @param owes the code of its owner
+ */
+public record OpenTaskResponse(
+    String reference,
+    Optional<String> review,
+    String step,
+    String name,
+    String owes,
+    Optional<Instant> dueBefore,
+    LocalDate waitingSince) {
+
+  static OpenTaskResponse of(String reference, OpenTaskRow task) {
+    return new OpenTaskResponse(
+        reference,
+        ReviewProgressResponse.present(task.review()),
+        task.step(),
+        task.name(),
+        task.responsibleParty(),
+        task.dueAt(),
+        task.waitingSince());
+  }
+
+  static List<OpenTaskResponse> all(List<ListRows.OpenTask> tasks) {
+    return tasks.stream().map(task -> of(task.reference(), task.row())).toList();
+  }
+}

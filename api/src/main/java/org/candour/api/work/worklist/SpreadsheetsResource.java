@@ -1,0 +1,112 @@
+package org.candour.api.work.worklist;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Response;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.QueryParams;
+import org.candour.api.common.json.InvalidRequestException;
+import org.candour.api.common.json.WireCodes;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.reporting.comparison.ReportingPeriodParser;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.http.DownloadResponses;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.jspecify.annotations.Nullable;
+
+/** REST endpoint that exports whole lists as spreadsheets, without paging. */
+@Path("partnerships/{partnership}/spreadsheets")
+@RequestScoped
+public class SpreadsheetsResource {
+  @Inject ApiCallerResolver callers;
+  @Inject Casework casework;
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject InstantSource clock;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** Exports cases, newest first; {@code text} filters by reference prefix. */
+  @GET
+  @Path("cases")
+  @RateLimited(RateLimit.EXPORT)
+  public Response cases(@QueryParam("text") @DefaultValue("") String text) {
+    return DownloadResponses.workbook(casework.lists().casesFile(tenantUser(), text, List.of()));
+  }
+
+  /** Exports deadlines, soonest first. */
+  @GET
+  @Path("deadlines")
+  @RateLimited(RateLimit.EXPORT)
+  public Response deadlines(
+      @QueryParam("mine") @Nullable String mineParam,
+      @QueryParam("due") @DefaultValue("all") String due) {
+    ListRows.WorkFilter wanted =
+        new ListRows.WorkFilter(
+            QueryParams.flag("mine", mineParam),
+            parseEnum("due", due, ListRows.WorkFilter.Due.class));
+    return DownloadResponses.workbook(casework.lists().dueFile(tenantUser(), wanted));
+  }
+
+  /** Exports the actions arising from reviews. */
+  @GET
+  @Path("actions")
+  @RateLimited(RateLimit.EXPORT)
+  public Response actions(
+      @QueryParam("agency") @DefaultValue("") String agency,
+      @QueryParam("type") @DefaultValue("") String type,
+      @QueryParam("which") @DefaultValue("open") String which,
+      @QueryParam("text") @DefaultValue("") String text) {
+    ActionSearchCriteria criteria =
+        new ActionSearchCriteria(
+            agency,
+            type,
+            parseEnum("which", which, ActionSearchCriteria.ProgressFilter.class),
+            text);
+    return DownloadResponses.workbook(casework.actions().file(tenantUser(), criteria));
+  }
+
+  /**
+   * Exports a period's reviews and their statistics, for users who scrutinise or administer the
+   * partnership.
+   */
+  @GET
+  @Path("figures")
+  @RateLimited(RateLimit.COMPARISON)
+  public Response figures(
+      @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
+    return scrutiny
+        .spreadsheet(
+            tenantUser(), ReportingPeriodParser.of(from, to, clock.instant()), Optional.empty())
+        .map(DownloadResponses::workbook)
+        .orElseThrow(ProblemException::notFound);
+  }
+
+  private TenantUser tenantUser() {
+    return callers.caller(partnership).who();
+  }
+
+  private static <E extends Enum<E>> E parseEnum(String name, String given, Class<E> type) {
+    Map<String, E> all = WireCodes.all(type);
+    return Optional.ofNullable(all.get(given))
+        .orElseThrow(
+            () ->
+                InvalidRequestException.of(
+                    name,
+                    "“" + name + "” must be one of " + String.join(", ", all.keySet()) + "."));
+  }
+}

@@ -1,0 +1,230 @@
+package org.candour.web.assurance.learning;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.demo.LearningFixture.REVIEW;
+import static org.candour.deploy.demo.LearningFixture.who;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.assurance.learning.CaseLearning;
+import org.candour.application.assurance.learning.LearningLibrary;
+import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.LearningCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.deploy.demo.LearningFixture;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("database")
+@DisplayName("The learning pages, with Dudley's demo data")
+class LearningPagesTest {
+  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+  private static final TenantUser MANAGER = who("dudley", "angela-dunn");
+
+  private static LearningFixture fixture;
+  private static Casework casework;
+  private static String review;
+  private static String course;
+
+  @BeforeAll
+  static void start() throws Exception {
+    fixture = new LearningFixture();
+    casework = fixture.casework;
+    fixture.open(MANAGER);
+    fixture.demoCase(MANAGER, "Doreen Ashcroft");
+    review = fixture.demoCase(MANAGER, "Kenneth Bolam");
+    assertThat(fixture.demoLearning(MANAGER)).isEmpty();
+    course = "COURSE-2026-0001";
+  }
+
+  @AfterAll
+  static void stop() {
+    fixture.close();
+  }
+
+  private static String render(String template, Caller caller, Object view) {
+    return TEMPLATES.render(
+        "learning/" + template,
+        Map.of(
+            "page",
+            Page.of(caller, MenuSection.LEARNING, "Learning"),
+            "view",
+            view,
+            "csrf",
+            Page.NO_FORM));
+  }
+
+  private static CaseLearning learning(String reference) {
+    return casework.learning().view(MANAGER, reference).orElseThrow();
+  }
+
+  private static String tab(String reference) {
+    CaseLearning learning = learning(reference);
+    return render(
+        "tab.vm", learning.caseView().caller(), CaseLearningPage.of(learning, path -> path));
+  }
+
+  private static LearningForm form(String reference, String name, String item) {
+    CaseLearning learning = learning(reference);
+    return new LearningFormFactory(casework.learning(), learning, learning.reviews().get(0), false)
+        .find(name, item)
+        .orElseThrow();
+  }
+
+  private static String show(String reference, LearningForm form, FormData data) {
+    CaseLearning learning = learning(reference);
+    return render(
+        "form.vm",
+        learning.caseView().caller(),
+        LearningFormPage.of(
+            learning, form, new LearningFormPage.Target("form", "review-1", ""), data, List.of()));
+  }
+
+  @Test
+  void the_tab_puts_earlier_findings_beside_each_one() {
+    assertThat(tab(review))
+        .contains(
+            "Mental capacity was assumed",
+            "Earlier learning: 1 with the same theme",
+            "Refusals of care",
+            "Shared words: ",
+            "3 of 5 replied");
+  }
+
+  @Test
+  void identical_earlier_findings_are_shown_once() {
+    LearningCommand finding =
+        new LearningCommand.RecordFinding(
+            REVIEW, "Zebras roamed.", List.of("discharge"), false, false, false, List.of(), false);
+    for (String reference : List.of(course, course, course)) {
+      assertThat(casework.learning().execute(MANAGER, reference, finding, CommandOptions.now()))
+          .isInstanceOf(Outcome.Done.class);
+    }
+    LearningForm form = form(review, FindingForm.NAME, "");
+    FormData typed = LearningForm.selected("themes", List.of("discharge"));
+    typed.fields().putSingle(LearningEvent.FINDING, "Zebras were seen.");
+    typed.fields().putSingle("kind", "improve");
+
+    assertThat(show(review, form, form.nextStage(typed).orElseThrow()))
+        .containsOnlyOnce("Zebras roamed.")
+        .contains("appear 2 more times");
+  }
+
+  @Test
+  void a_new_finding_is_offered_as_repeated_before_it_is_saved() {
+    LearningForm form = form(review, FindingForm.NAME, "");
+    FormData typed = LearningForm.selected("themes", List.of("self-neglect"));
+    typed.fields().putSingle(LearningEvent.FINDING, "Hoarding was not seen as a risk.");
+    typed.fields().putSingle("kind", "improve");
+    assertThat(show(review, form, typed)).contains("Continue").doesNotContain("Refusals of care");
+
+    FormData next = form.nextStage(typed).orElseThrow();
+
+    assertThat(show(review, form, next)).contains("Refusals of care", "Save the finding");
+    assertThat(form.nextStage(next)).isEmpty();
+    assertThat(form.command(next))
+        .isEqualTo(
+            new LearningCommand.RecordFinding(
+                REVIEW,
+                "Hoarding was not seen as a risk.",
+                List.of("self-neglect"),
+                false,
+                true,
+                false,
+                List.of(),
+                false));
+  }
+
+  @Test
+  void an_unchanged_form_saves_what_was_there() {
+    CaseLearning.OfReview before = learning(review).reviews().get(0);
+    for (LearningForm form :
+        List.of(
+            form(review, FindingForm.NAME, before.entries().get(0).item().id()),
+            form(review, EventForms.ARRANGE, before.shared().get(0).id()))) {
+      assertThat(show(review, form, form.initial())).contains(form.heading());
+      assertThat(form.validate(form.initial())).isEmpty();
+      CaseLearning.OfReview after =
+          done(casework
+                  .learning()
+                  .execute(MANAGER, review, form.command(form.initial()), CommandOptions.now()))
+              .reviews()
+              .get(0);
+      assertThat(after.entries().get(0).item()).isEqualTo(before.entries().get(0).item());
+      assertThat(after.shared().get(0).event()).isEqualTo(before.shared().get(0).event());
+    }
+  }
+
+  @Test
+  void an_agency_sees_shared_findings_and_its_own_invitation_but_no_case() {
+    TenantUser school = who("dudley", "peter-lowe");
+    LearningLibrary.Filter filter =
+        new LearningLibrary.Filter("self-neglect", Optional.empty(), "");
+    LearningLibrary library = casework.learning().library(school, filter, 1).orElseThrow();
+    List<SharedLearning> items = casework.sharing().list(school).orElseThrow();
+    assertThat(render("library.vm", library.caller(), LibraryPage.of(library, filter)))
+        .contains("Refusals of care", "Neglect (priority)")
+        .doesNotContain(review);
+    assertThat(
+            render("shared-list.vm", library.caller(), SharedListPage.of(library.caller(), items)))
+        .contains("To do")
+        .doesNotContain(review);
+    assertThat(
+            render(
+                "shared.vm",
+                library.caller(),
+                SharedLearningPage.of(items.get(0), FormData.empty(), List.of())))
+        .contains("Name who will attend", "Room 2")
+        .doesNotContain(review, "Simon Ledger");
+  }
+
+  @Test
+  void a_course_shows_its_totals_and_a_survey_needs_no_sign_in() {
+    assertThat(tab(course))
+        .contains(
+            "7 of 10 replied (70%)",
+            "Remind the other 3", "We asked for a joint visit", "Refusals of care");
+    for (LearningForm form :
+        List.of(
+            form(course, CourseForms.FINDINGS, ""),
+            form(course, CourseForms.PARTICIPANTS, ""),
+            form(course, CourseForms.SURVEY, "managers"))) {
+      assertThat(show(course, form, form.initial())).contains(form.heading());
+    }
+    String secret =
+        done(casework
+                .learning()
+                .execute(
+                    MANAGER,
+                    course,
+                    form(course, CourseForms.SURVEY, "participants").command(FormData.empty()),
+                    CommandOptions.now()))
+            .links()
+            .get(0)
+            .secret()
+            .value();
+
+    String page =
+        SurveyPage.of(casework.surveys().reply("dudley", secret, Map.of()), FormData.empty())
+            .render(TEMPLATES);
+
+    assertThat(page)
+        .contains(
+            "Self-neglect and mental capacity", "There is a problem", "href=\"#answer-knowledge\"")
+        .doesNotContain("<script", course, secret);
+  }
+}

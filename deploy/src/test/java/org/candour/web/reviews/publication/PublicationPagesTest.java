@@ -1,0 +1,307 @@
+package org.candour.web.reviews.publication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.deploy.publication.PublishingCase.done;
+
+import java.io.ByteArrayInputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javax.xml.parsers.DocumentBuilderFactory;
+import org.candour.application.cases.CaseView;
+import org.candour.deploy.admin.InstallationFixture;
+import org.candour.deploy.publication.PublishingCase;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.http.PublicUrl;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
+import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.w3c.dom.Document;
+
+@Tag("database")
+class PublicationPagesTest {
+  private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
+
+  private static InstallationFixture installation;
+
+  private final PublishingCase review = new PublishingCase(installation);
+
+  @BeforeAll
+  static void start() throws Exception {
+    installation = InstallationFixture.create();
+  }
+
+  @AfterAll
+  static void stop() {
+    installation.close();
+  }
+
+  private String render(String template, Object view) {
+    Page page = CaseHeader.subpage(review.view("mo").caseView(), "Publication");
+    return TEMPLATES.render(
+        "publication/" + template, Map.of("page", page, "view", view, "csrf", Page.NO_FORM));
+  }
+
+  private String tab(String person) {
+    return render(
+        "publication.vm",
+        PublicationPage.of(review.view(person), Optional.empty(), FormData.empty(), List.of()));
+  }
+
+  private String prepareForm() {
+    CaseView view = review.view("mo").caseView();
+    return render(
+        "prepare.vm",
+        PrepareReleasePage.of(
+            review.view("mo"),
+            review.release(),
+            PrepareReleasePage.initial(view, review.release()),
+            List.of()));
+  }
+
+  private long attachToStep() {
+    return review.attach(
+        PublishingCase.STEP,
+        Optional.empty(),
+        "Redacted.txt",
+        "A child was seven.".getBytes(StandardCharsets.UTF_8));
+  }
+
+  private PublicSite site(String partnership) {
+    return new PublicSite(review.publicPage, TEMPLATES, partnership);
+  }
+
+  @Test
+  void a_bulletin_asks_for_no_pseudonym_or_reviewer() {
+    assertThat(PrepareReleasePage.fields(true, false, false))
+        .extracting(Field::label)
+        .containsExactly("Title", "Summary");
+  }
+
+  @Test
+  void the_tab_leads_each_person_through_every_stage() {
+    assertThat(tab("mo")).contains("Not started", "Review report signed off", "Needed first");
+    long report = review.signedOff("Nia was seven.", "whole");
+    assertThat(
+            render(
+                "prepare.vm",
+                PrepareReleasePage.of(
+                    review.view("mo"),
+                    review.release(),
+                    PrepareReleasePage.initial(review.view("mo").caseView(), review.release()),
+                    List.of())))
+        .contains("Review report, version 1", "value=\"" + report + "\" checked");
+    done(review.prepare("Child A", report));
+    assertThat(tab("mo"))
+        .contains(
+            "<mark>Nia</mark>",
+            "Send for confirmation",
+            "&lt;b&gt;did not",
+            "Birthday of Nia Alder");
+    assertThat(tab("dee")).doesNotContain("<mark>", "Send for confirmation");
+    done(review.submit("dee", "Her family asked for it."));
+    assertThat(tab("dee")).contains("Confirm the publication", "Her family asked for it.");
+    done(review.confirm("dee"));
+    review.waitDays(7);
+    assertThat(tab("mo"))
+        .contains(
+            "Today is close to 10 June 2026: Birthday of Nia Alder", "Record the publication");
+    done(review.publish(false, "https://www.example.org/a"));
+    assertThat(tab("mo"))
+        .contains("Prepare a corrected edition", "Keep it public", "until at least 8 June 2027");
+    assertThat(
+            render(
+                "withdraw.vm",
+                WithdrawReleasePage.of(
+                    review.view("mo"), review.release(), FormData.empty(), List.of())))
+        .contains("You must also have it removed from https://www.example.org/a");
+    done(review.withdraw(true));
+    assertThat(tab("mo")).contains("Withdrawn urgently by Mo");
+    assertThat(
+            render(
+                "publications.vm",
+                PublicationsPage.of(
+                    review.publicPage.settings(review.who("mo")).orElseThrow(), List.of())))
+        .contains("Turn on the public page", review.reference);
+  }
+
+  @Test
+  void the_tab_says_why_a_review_is_not_published() {
+    review.signedOff("Child A", "never");
+    assertThat(tab("mo"))
+        .contains("Not to be published", "Sign-off: Do not publish.")
+        .doesNotContain("Prepare the publication");
+  }
+
+  @Test
+  void the_public_page_answers_200_then_410_and_404_for_anything_unreleased() {
+    PublicSite site = site(review.partnership.value());
+    PublicSite.Html nowhere = site("Not a partnership").list("", "", "");
+    assertThat(nowhere.status()).isEqualTo(404);
+    assertThat(site.list("", "", "")).isEqualTo(nowhere);
+    review.published();
+    String id = review.publicRow().id();
+
+    assertThat(site.list("", "", "").text())
+        .contains("Child A", id)
+        .doesNotContain("<script", "<form");
+    assertThat(site.list("review", "2025", "").text()).doesNotContain(id);
+    assertThat(((PublicSite.Html) site.release(id)).text())
+        .contains("Ruth Vale", "&lt;b&gt;did not")
+        .doesNotContain("Nia", review.reference);
+    assertThat(((PublicSite.Download) site.file(id, "1")).title()).isEqualTo("Child A");
+    assertThat(
+            List.of(
+                site.file(id, "2"),
+                site.file(id, "x"),
+                site.release("0".repeat(26)),
+                site.release("é")))
+        .containsOnly(nowhere);
+    done(review.withdraw(true));
+    PublicSite.Html gone = (PublicSite.Html) site.release(id);
+    assertThat(gone.status()).isEqualTo(410);
+    assertThat(gone.text()).doesNotContain("Child A", "names a school");
+    assertThat(site.file(id, "1")).isEqualTo(gone);
+  }
+
+  @Test
+  void the_feed_is_atom_and_says_when_it_is_fictional() throws Exception {
+    review.published();
+    String xml =
+        new AtomFeed(
+                review.publicPage.site(review.partnership).orElseThrow(),
+                PublicUrl.of(Optional.of("https://candour.example.org")),
+                true)
+            .toXml();
+
+    Document feed =
+        DocumentBuilderFactory.newDefaultNSInstance()
+            .newDocumentBuilder()
+            .parse(new ByteArrayInputStream(xml.getBytes(StandardCharsets.UTF_8)));
+    assertThat(
+            feed.getElementsByTagNameNS("http://www.w3.org/2005/Atom", "summary")
+                .item(0)
+                .getTextContent())
+        .isEqualTo("Fictional, for a demonstration. Agencies <b>did not</b> share concerns.");
+    assertThat(xml)
+        .contains(
+            "https://candour.example.org/public/"
+                + review.partnership
+                + "/releases/"
+                + review.publicRow().id());
+  }
+
+  @Test
+  void a_name_in_the_full_report_is_removed_by_signing_off_a_new_version() {
+    done(review.prepare("Child A", review.signedOff("Nia was seven.", "whole")));
+    assertThat(prepareForm()).contains("attach a new version").doesNotContain("in its place");
+    assertThat(tab("mo"))
+        .contains("/documents/report\">attach a new version", "This reopens sign-off")
+        .doesNotContain("cannot be published");
+
+    attachToStep();
+    assertThat(prepareForm()).contains("cannot be published in place of “Review report”");
+
+    long clean = review.attachReport("A child was seven.");
+    assertThat(tab("mo"))
+        .contains("Version 2 of “Review report”</a> is waiting for sign-off")
+        .doesNotContain("cannot be published in place of");
+
+    review.signOff("whole");
+    assertThat(prepareForm())
+        .contains("value=\"" + clean + "\" checked")
+        .doesNotContain("waiting for sign-off");
+  }
+
+  @Test
+  void a_file_is_offered_in_place_of_a_report_that_is_withheld() {
+    review.signedOff("Nia was seven.", "summary");
+    long summary = attachToStep();
+
+    assertThat(prepareForm())
+        .contains("in its place", "value=\"" + summary + "\" checked")
+        .doesNotContain("attach a new version", "cannot be published");
+  }
+
+  @Test
+  void a_corrected_edition_does_not_start_with_a_withdrawn_file() {
+    long report = review.published();
+    String selected = "value=\"" + report + "\" checked";
+    assertThat(prepareForm()).contains(selected);
+
+    done(review.withdraw(true));
+    assertThat(prepareForm()).contains("(withdrawn)").doesNotContain(selected);
+
+    done(review.prepare("Child B", report));
+    assertThat(prepareForm()).contains(selected);
+  }
+
+  @Test
+  void the_form_starts_with_the_name_of_the_appointed_reviewer() {
+    review.signedOff("A child was seven.", "whole");
+    CaseView view =
+        withEvents(
+            review.view("mo").caseView(),
+            candidate("Una Chosen"),
+            candidate("Ruth Vale"),
+            new CommissionEvent.ReviewerAppointed(
+                PublishingCase.REVIEW, "hire", "author", "commission-1", 101, Map.of()));
+
+    assertThat(PrepareReleasePage.initial(view, review.release()).text(PublicationEvent.REVIEWER))
+        .isEqualTo("Ruth Vale");
+  }
+
+  private static JournalEvent candidate(String name) {
+    return new CommissionEvent.CandidateRecorded(
+        PublishingCase.REVIEW,
+        "hire",
+        Optional.empty(),
+        0,
+        Map.of(CommissionEvent.NAME, new Value.Text(name)));
+  }
+
+  /** Adds events to a view's history, numbered from 100. */
+  private static CaseView withEvents(CaseView view, JournalEvent... events) {
+    List<JournalEntry> history = new ArrayList<>(view.history());
+    JournalEntry last = history.get(history.size() - 1);
+    for (int i = 0; i < events.length; i++) {
+      history.add(
+          new JournalEntry(last.subject(), 100L + i, last.metadata(), events[i], last.verdict()));
+    }
+    return new CaseView(
+        view.caller(),
+        view.id(),
+        view.reference(),
+        view.title(),
+        view.framework(),
+        view.frameworks(),
+        view.assessment(),
+        history,
+        view.meetings(),
+        view.names(),
+        view.unseen(),
+        view.withheld(),
+        view.partly(),
+        view.answered(),
+        view.theirs(),
+        view.reportOnly(),
+        view.papers(),
+        view.toDeclare(),
+        view.limited(),
+        view.family(),
+        view.accessManagement(),
+        view.tag());
+  }
+}

@@ -1,5 +1,0 @@
-/** Actions that follow reviews, both individually and listed across all cases. */
-@NullMarked
-package org.candour.application.actions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.ScrutinyAuditCommand;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.matters.MatterRepository;
+import org.candour.application.meetings.MatterFollowUp;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.engine.scrutiny.Diary;
+
+/** Handles the commands on a diary. One matter holds every scrutineer's entries, each private. */
+record DiaryHandler(CommandContext context) {
+
+  static Optional<ReviewType> type(RequestContext request) {
+    return request.caller().framework().matterTypes().stream()
+        .filter(type -> ScrutinyRules.of(type).diary())
+        .findFirst();
+  }
+
+  private static Optional<RequestContext.OpenedCase> matter(RequestContext request) {
+    return type(request).stream()
+        .flatMap(
+            type ->
+                request
+                    .tx()
+                    .repository(MatterRepository.class)
+                    .ofType(request.partnership(), type.id())
+                    .stream())
+        .filter(row -> !row.status().equals(JournalWriter.MISTAKE))
+        .flatMap(row -> request.open(row).stream())
+        .filter(opened -> RetentionStatus.ended(opened.journal().entries()).isEmpty())
+        .findFirst();
+  }
+
+  static List<Diary.Entry> ownEntries(RequestContext request) {
+    return matter(request).stream()
+        .flatMap(opened -> Diary.entries(opened.journal().entries()).stream())
+        .filter(entry -> entry.author().equals(request.person()))
+        .toList();
+  }
+
+  void handle(ScrutinyAuditCommand command) {
+    RequestContext request = context.request();
+    ReviewType type =
+        type(request)
+            .filter(found -> context.caller().scrutinises())
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("diary")));
+    List<JournalEvent> events = new ArrayList<>();
+    if (command instanceof ScrutinyAuditCommand.SaveDiaryEntry save) {
+      save.replaces().map(this::removal).ifPresent(events::add);
+      events.add(addition(save));
+    } else {
+      events.add(removal(((ScrutinyAuditCommand.RemoveDiaryEntry) command).place()));
+    }
+    CaseRow row =
+        matter(request)
+            .map(RequestContext.OpenedCase::row)
+            .orElseGet(() -> ScrutinyAuditService.open(context, type, type.name()));
+    CaseCommandHandler.UpdatedCase updated =
+        new CaseCommandHandler(context)
+            .append(row, context.data().cases().load(row, context.now()).journal(), events);
+    MatterFollowUp.after(context, updated.row(), updated.assessment());
+  }
+
+  private JournalEvent removal(long place) {
+    if (ownEntries(context.request()).stream().noneMatch(entry -> entry.place() == place)) {
+      throw ScrutinyAuditCommandHandler.refusal(
+          Reason.integrity("replaces", "That entry is no longer in your diary."));
+    }
+    return new ScrutinyAuditEvent.DiaryEntryRemoved(place);
+  }
+
+  private JournalEvent addition(ScrutinyAuditCommand.SaveDiaryEntry command) {
+    Optional<MeetingRow> meeting =
+        command
+            .meeting()
+            .map(id -> id.split("/", 2))
+            .map(
+                ids ->
+                    context
+                        .tx()
+                        .meetings()
+                        .find(context.partnership(), ids[0], ids[ids.length - 1])
+                        .orElseThrow(
+                            () ->
+                                ScrutinyAuditCommandHandler.refusal(
+                                    Reason.input("meeting", "Select a meeting from the list."))));
+    Map<String, Value> answers = new HashMap<>();
+    ScrutinyAuditCommandHandler.put(
+        answers,
+        ScrutinyAuditEvent.SUBJECT,
+        command.subject().isBlank()
+            ? meeting.map(row -> context.request().bodyName(row.body())).orElse("")
+            : command.subject());
+    ScrutinyAuditCommandHandler.put(answers, ScrutinyAuditEvent.NOTES, command.notes());
+    return new ScrutinyAuditEvent.DiaryEntryAdded(
+        command.activity(),
+        command.on(),
+        meeting.map(MeetingRow::body),
+        meeting.map(MeetingRow::meeting),
+        answers);
+  }
+}

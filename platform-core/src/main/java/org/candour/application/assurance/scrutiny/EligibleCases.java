@@ -1,0 +1,40 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.util.Map;
+import org.candour.engine.scrutiny.SamplingFrame;
+
+/**
+ * How many cases a sample would be drawn from.
+ *
+ * @param auditedBefore how many of them the caller has already audited
+ */
+public record EligibleCases(SamplingFrame frame, int count, long auditedBefore) {
+  static EligibleCases of(ScrutinyAudit audit, SamplingFrame frame) {
+    Map<String, String> reviews =
+        new AuditSampler(audit.request())
+            .decidedReviews(frame, audit.request().person(), audit.request().now());
+    return new EligibleCases(
+        frame,
+        reviews.size(),
+        reviews.entrySet().stream()
+            .flatMap(
+                review ->
+                    SampledCase.load(
+                        audit.request(), audit.reference(), review.getKey(), review.getValue())
+                        .stream())
+            .filter(SampledCase::wasAuditedBefore)
+            .count());
+  }
+
+  /** Says so in a sentence or two. */
+  public String words() {
+    return "You can sample from "
+        + frame.decided(count)
+        + "."
+        + (auditedBefore == 0
+            ? ""
+            : " You have audited "
+                + (count == 1 ? "it" : auditedBefore + " of them")
+                + " before. Such a case can be chosen again, but is not audited blind.");
+  }
+}

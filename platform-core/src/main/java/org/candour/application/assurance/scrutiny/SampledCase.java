@@ -1,0 +1,137 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.scrutiny.AuditedDecision;
+
+/**
+ * A sampled case that its auditor could read, were they not auditing it blind. Nothing in it may be
+ * shown unfiltered while {@link #isBlind()}.
+ */
+record SampledCase(
+    RequestContext request,
+    String audit,
+    CaseRow row,
+    LoadedCase loaded,
+    AuditedDecision decision) {
+
+  /** Returns empty if the case has to be left out. */
+  static Optional<SampledCase> load(
+      RequestContext request, String audit, String reference, String review) {
+    return request
+        .data()
+        .caseOf(reference)
+        .flatMap(
+            row -> {
+              LoadedCase loaded = request.data().cases().load(row, request.now());
+              return loaded
+                  .assessment()
+                  .review(review)
+                  .filter(
+                      found ->
+                          AuditedDecision.isReadable(
+                              AuditedDecision.withoutBlindAudits(loaded.caseFile()),
+                              loaded.assessment(),
+                              review,
+                              request.person()))
+                  .flatMap(AuditedDecision::of)
+                  .map(decision -> new SampledCase(request, audit, row, loaded, decision));
+            });
+  }
+
+  boolean isBlind() {
+    return Engine.access(loaded.caseFile()).blind().containsKey(request.person());
+  }
+
+  /** Whether the auditor has submitted an audit of it, and so knows its outcome. */
+  boolean wasAuditedBefore() {
+    return loaded.journal().entries().stream()
+        .anyMatch(
+            entry ->
+                entry.what() instanceof ScrutinyAuditEvent.WorksheetFiled
+                    && entry.metadata().by().person().equals(request.person()));
+  }
+
+  /** Returns the auditor's latest worksheet. */
+  Map<String, Value> answers() {
+    return latest(
+        event ->
+            event instanceof ScrutinyAuditEvent.WorksheetSaved saved
+                && saved.audit().equals(audit));
+  }
+
+  /** Returns the decision that the auditor recorded while blind, with its reasons. */
+  Map<String, Value> ownDecision() {
+    return latest(
+        event ->
+            event instanceof ScrutinyAuditEvent.OwnDecisionRecorded own
+                && own.audit().equals(audit));
+  }
+
+  Optional<String> ownOption() {
+    return Optional.ofNullable(ownDecision().get(ScrutinyAuditEvent.OWN_OPTION)).map(Value::words);
+  }
+
+  private Map<String, Value> latest(Predicate<JournalEvent> wanted) {
+    Map<String, Value> answers = new HashMap<>();
+    for (JournalEntry entry : loaded.journal().entries()) {
+      if (wanted.test(entry.what()) && entry.metadata().by().person().equals(request.person())) {
+        answers.clear();
+        entry.what().answers().forEach((id, value) -> answers.put(id, value.open()));
+      }
+    }
+    answers.values().removeIf(Value.Erased.class::isInstance);
+    return answers;
+  }
+
+  ScrutinyAuditView.CaseState state(ReviewType type) {
+    Map<String, Value> answers = answers();
+    if (isBlind()) {
+      return ScrutinyAuditView.CaseState.BLIND;
+    }
+    if (answers.isEmpty()) {
+      return ScrutinyAuditView.CaseState.NOT_STARTED;
+    }
+    return ScrutinyRules.worksheet(type).stream()
+            .allMatch(question -> question.rule().isEmpty() || question.isAnswered(answers))
+        ? ScrutinyAuditView.CaseState.COMPLETED
+        : ScrutinyAuditView.CaseState.IN_PROGRESS;
+  }
+
+  /** Returns the decision's binding deadlines. */
+  List<StepDeadline> deadlines() {
+    return decision.status().due().stream()
+        .filter(due -> !due.target() && due.dueBefore().isPresent())
+        .toList();
+  }
+
+  boolean wasLate() {
+    return deadlines().stream().anyMatch(due -> due.state() == StepDeadline.State.MET_LATE);
+  }
+
+  /** Whether the auditor wrote in the review or attended one of its decisions. */
+  boolean tookPart() {
+    return loaded.journal().entries().stream()
+        .filter(entry -> !(entry.what() instanceof ScrutinyAuditEvent))
+        .anyMatch(
+            entry ->
+                entry.metadata().by().person().equals(request.person())
+                    || entry.what().basedOnSitting().stream()
+                        .flatMap(sitting -> sitting.present().stream())
+                        .anyMatch(attendee -> attendee.person().equals(request.person())));
+  }
+}

@@ -1,0 +1,253 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.OpenedFile;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.ScrutinyAuditCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.pathway.MatterType;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.scrutiny.SamplingFrame;
+
+/** Commands and queries on a scrutineer's audits. */
+public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
+
+  /** Opens an audit, or returns the one of that type that is under way. */
+  public Outcome<ScrutinyAuditView> begin(
+      TenantUser user, ScrutinyAuditCommand.BeginScrutinyAudit command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.empty(),
+        context -> {
+          ReviewType type =
+              context
+                  .caller()
+                  .framework()
+                  .pathway(command.type())
+                  .filter(
+                      found ->
+                          ScrutinyAudit.authority(context.request())
+                              .audits(context.person(), found))
+                  .orElseThrow(
+                      () ->
+                          ScrutinyAuditCommandHandler.refusal(
+                              Reason.authority(
+                                  "Your role does not carry out this type of audit.")));
+          return written(
+              context,
+              ScrutinyAudit.all(context.request()).stream()
+                  .filter(
+                      audit ->
+                          audit.review().type().id().equals(type.id())
+                              && audit.submission().isEmpty())
+                  .map(ScrutinyAudit::reference)
+                  .findFirst()
+                  .orElseGet(
+                      () ->
+                          open(
+                                  context,
+                                  type,
+                                  type.name() + ", " + LondonTime.dayOf(context.now()).getYear())
+                              .reference()));
+        },
+        reference -> replay(user, reference));
+  }
+
+  static CaseRow open(CommandContext context, ReviewType type, String title) {
+    CaseRow row =
+        new CaseCommandHandler(context)
+            .refer(
+                new ReferralCommand.Refer(
+                    type.id(), "", Map.of(), Map.of(MatterType.TITLE, new Value.Text(title))))
+            .row();
+    context.data().cases().markChanged(row.id());
+    return row;
+  }
+
+  /** Executes a command on the sample, a worksheet or the report. */
+  public Outcome<ScrutinyAuditView> execute(
+      TenantUser user, String reference, ScrutinyAuditCommand command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(reference),
+        context -> {
+          new ScrutinyAuditCommandHandler(context, require(context, reference)).handle(command);
+          return written(context, reference);
+        },
+        where -> replay(user, where));
+  }
+
+  private static ScrutinyAudit require(CommandContext context, String reference) {
+    return ScrutinyAudit.of(context.request(), new CaseCommandHandler(context).find(reference))
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("audit")));
+  }
+
+  private static CommandRunner.Written<ScrutinyAuditView> written(
+      CommandContext context, String reference) {
+    return new CommandRunner.Written<>(require(context, reference).view(), reference);
+  }
+
+  private Outcome<ScrutinyAuditView> replay(TenantUser user, String reference) {
+    return view(user, reference)
+        .<Outcome<ScrutinyAuditView>>map(Outcome.Done::new)
+        .orElseGet(() -> new Outcome.NotFound<>("audit"));
+  }
+
+  public Optional<ScrutinyAuditView> view(TenantUser user, String reference) {
+    return read(user, reference, audit -> Optional.of(audit.view()));
+  }
+
+  /** Counts the cases that a sample would be drawn from; empty unless the caller can draw it. */
+  public Optional<EligibleCases> eligible(TenantUser user, String reference, SamplingFrame frame) {
+    return read(
+        user,
+        reference,
+        audit ->
+            audit.canSample() ? Optional.of(EligibleCases.of(audit, frame)) : Optional.empty());
+  }
+
+  /** Returns a worksheet to the audit's author, and logs the access in its case. */
+  public Optional<Worksheet> worksheet(TenantUser user, String reference, int position) {
+    return read(
+        user,
+        reference,
+        audit ->
+            audit
+                .sampled(position)
+                .map(
+                    sampled -> {
+                      audit
+                          .request()
+                          .accessLog()
+                          .logAccess(audit.request().caller(), ReadKind.SAMPLE, sampled.row().id());
+                      return new WorksheetBuilder(sampled).build(audit.summary(), position);
+                    }));
+  }
+
+  /** Opens one of the files on a worksheet, and logs the access in its case. */
+  public Optional<OpenedFile> file(
+      TenantUser user, String reference, int position, String id, AttachmentService attachments) {
+    return read(
+            user,
+            reference,
+            audit ->
+                audit
+                    .sampled(position)
+                    .flatMap(
+                        sampled -> {
+                          Optional<FileView> file =
+                              new WorksheetBuilder(sampled)
+                                  .files().stream()
+                                      .filter(found -> found.id().equals(id))
+                                      .findFirst();
+                          file.ifPresent(
+                              found ->
+                                  audit
+                                      .request()
+                                      .accessLog()
+                                      .logFile(
+                                          audit.request().caller(),
+                                          found.place(),
+                                          sampled.row().id()));
+                          return file;
+                        }))
+        .flatMap(file -> attachments.openChecked(user, file));
+  }
+
+  /** Returns the submitted report, or the caller's own draft. */
+  public Optional<ScrutinyReport> report(TenantUser user, String reference) {
+    return read(user, reference, ScrutinyReport::of);
+  }
+
+  /** Returns the report for Word and PDF. */
+  public Optional<GeneratedPaper> paper(TenantUser user, String reference) {
+    return read(
+        user,
+        reference,
+        audit ->
+            ScrutinyReport.of(audit)
+                .map(report -> report.toPaper(LetterheadService.printed(audit.request()))));
+  }
+
+  private <T> Optional<T> read(
+      TenantUser user, String reference, Function<ScrutinyAudit, Optional<T>> query) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) -> ScrutinyAudit.of(request, opened).flatMap(query));
+  }
+
+  /** Returns the scrutiny of one partnership, to those who scrutinise it and its business unit. */
+  public Optional<ScrutinyWorkspace> workspace(TenantUser user) {
+    return queries.find(
+        user,
+        ReadKind.CASE,
+        request ->
+            request.caller().scrutinises() || request.caller().inBusinessUnit()
+                ? Optional.of(new WorkspaceBuilder(request).build())
+                : Optional.empty());
+  }
+
+  /** Returns the partnerships that a person scrutinises today, the most urgent first. */
+  public List<ScrutinyWorkspace> workspaces(PersonId person) {
+    return queries.signedIn(person).stream()
+        .filter(user -> queries.resolveCaller(user).filter(Caller::scrutinises).isPresent())
+        .flatMap(user -> workspace(user).stream())
+        .sorted(
+            Comparator.comparing(
+                    (ScrutinyWorkspace workspace) ->
+                        workspace
+                            .nextTask()
+                            .flatMap(ScrutinyWorkspace.Task::due)
+                            .orElse(LocalDate.MAX))
+                .thenComparing(workspace -> workspace.caller().framework().name()))
+        .toList();
+  }
+
+  /** Adds, replaces or removes an entry in the caller's diary. */
+  public Outcome<ScrutinyWorkspace> diary(
+      TenantUser user, ScrutinyAuditCommand command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.empty(),
+        context -> {
+          new DiaryHandler(context).handle(command);
+          return new CommandRunner.Written<>(
+              new WorkspaceBuilder(context.request()).build(), "diary");
+        },
+        where ->
+            workspace(user)
+                .<Outcome<ScrutinyWorkspace>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("diary")));
+  }
+}

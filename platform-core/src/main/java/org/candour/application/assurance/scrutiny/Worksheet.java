@@ -1,0 +1,31 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.util.List;
+import java.util.Map;
+import org.candour.application.cases.files.FileView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+
+/**
+ * The worksheet for one sampled case.
+ *
+ * @param decision the name of the decision under audit
+ * @param options what the decision makers could choose between
+ * @param tookPart whether the auditor recorded entries in the review or attended its decision
+ * @param findings the decision with its reasons, quorum and timing; empty while blind
+ * @param papers what the decision makers saw
+ */
+public record Worksheet(
+    ScrutinyAuditView audit,
+    int position,
+    String reference,
+    boolean blind,
+    String decision,
+    List<Option> options,
+    boolean tookPart,
+    List<Section> findings,
+    List<Section> papers,
+    List<FileView> files,
+    List<PathwayQuestion> questions,
+    Map<String, Value> answers) {}

@@ -1,0 +1,342 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.reviews.reports.ReviewRecord;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.EntryFlag;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.Family;
+import org.candour.engine.scrutiny.AuditedDecision;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Builds a {@link Worksheet}. While the case is blind, it uses only the decision makers' papers.
+ */
+final class WorksheetBuilder {
+
+  private final SampledCase sampled;
+  private final RequestContext request;
+  private final ReviewStatus review;
+  private final CaseView view;
+  private final List<JournalEntry> papers;
+
+  WorksheetBuilder(SampledCase sampled) {
+    this.sampled = sampled;
+    this.request = sampled.request();
+    LoadedCase loaded = sampled.loaded();
+    this.view =
+        new CaseViewBuilder(request)
+            .ofCase(
+                sampled.row().id(),
+                new PartnershipData.Journal(
+                    AuditedDecision.withoutBlindAudits(loaded.caseFile()).journal(),
+                    loaded.journal().head()),
+                loaded.assessment(),
+                loaded.assessment());
+    this.review = sampled.decision().review();
+    this.papers = sampled.decision().papers(view.history());
+  }
+
+  Worksheet build(ScrutinyAuditView audit, int position) {
+    boolean blind = sampled.isBlind();
+    Step.Decision step = sampled.decision().step();
+    return new Worksheet(
+        audit,
+        position,
+        sampled.row().reference(),
+        blind,
+        step.name(),
+        step.options().stream().map(option -> new Option(option.id(), option.label())).toList(),
+        sampled.tookPart(),
+        blind ? List.of() : findings(),
+        papers(),
+        files(),
+        ScrutinyRules.worksheet(audit.type()),
+        blind ? Map.of() : sampled.answers());
+  }
+
+  List<FileView> files() {
+    Set<Long> withdrawn =
+        KnownEntry.upTo(Instant.MAX, view.history()).stream()
+            .filter(KnownEntry::withdrawn)
+            .map(KnownEntry::place)
+            .collect(Collectors.toSet());
+    return AttachmentService.files(request, sampled.row().id(), papers).stream()
+        .filter(file -> file.state() == FileView.State.OPENS && !withdrawn.contains(file.place()))
+        .toList();
+  }
+
+  private List<Section> papers() {
+    Facts facts =
+        Engine.assess(
+                request.data().asCaseFile(sampled.row().id(), papers), request.now(), request.now())
+            .facts();
+    List<Section> sections = new ArrayList<>();
+    sections.add(
+        Section.of(
+            "Case details",
+            lines(view.framework().facts().values().stream(), facts.values()),
+            "None recorded."));
+    Family family = Family.of(papers, Instant.MAX);
+    if (!family.relatives().isEmpty()) {
+      sections.add(
+          new Section(
+              "Family",
+              family.relatives().stream()
+                  .map(
+                      member ->
+                          new Section.Line(member.displayName(), family.relationshipOf(member)))
+                  .toList()));
+    }
+    sections.add(
+        Section.of(
+            "Review criteria",
+            ReviewStatus.tests(review.type(), facts).stream()
+                .map(
+                    test ->
+                        new Section.Line(
+                            test.test().name(),
+                            switch (test.finding().answer()) {
+                              case YES -> "Yes";
+                              case NO -> "No";
+                              case NOT_KNOWN -> "Not known";
+                            }))
+                .toList(),
+            "The policy sets no criteria."));
+    for (KnownEntry entry : KnownEntry.upTo(Instant.MAX, papers)) {
+      if (entry.isActive() && entry.what() instanceof ReviewEvent.ReviewOpened opened) {
+        sections.add(
+            Section.of(
+                "Referral from "
+                    + agency(opened.agency())
+                    + ", "
+                    + LondonTime.format(entry.happened().day()),
+                answers(review.type().referral().asks(), opened),
+                "No further details."));
+      } else if (entry.isActive() && entry.what() instanceof ProgressEvent.StepDone done) {
+        review.type().step(done.step()).ifPresent(step -> sections.add(agencyReturn(step, done)));
+      }
+    }
+    return sections;
+  }
+
+  private Section agencyReturn(Step step, ProgressEvent.StepDone done) {
+    List<Section.Line> lines = new ArrayList<>();
+    if (step instanceof Step.Obligation duty) {
+      duty.answers().stream()
+          .filter(option -> done.answer().equals(Optional.of(option.id())))
+          .forEach(option -> lines.add(new Section.Line("", option.label())));
+    }
+    lines.addAll(answers(step.asks(), done));
+    return Section.of(
+        agency(done.agency().orElseThrow()) + ": " + step.name(),
+        lines,
+        "No answers that you can read.");
+  }
+
+  private String agency(String id) {
+    return FrameworkNames.agency(view.framework(), id);
+  }
+
+  private static List<Section.Line> answers(List<PathwayQuestion> questions, JournalEvent event) {
+    return lines(questions.stream().map(PathwayQuestion::field), event.answers());
+  }
+
+  private static List<Section.Line> lines(Stream<Field> fields, Map<String, Value> values) {
+    return fields
+        .flatMap(
+            field ->
+                Stream.ofNullable(values.get(field.id()))
+                    .map(
+                        value ->
+                            new Section.Line(
+                                field.label(),
+                                value.open() instanceof Value.Rows rows
+                                    ? rows.rows().stream()
+                                        .map(field::words)
+                                        .collect(Collectors.joining("\n"))
+                                    : field.words(value))))
+        .toList();
+  }
+
+  private List<Section> findings() {
+    List<Section> sections = new ArrayList<>();
+    sampled
+        .ownOption()
+        .flatMap(sampled.decision().step()::option)
+        .ifPresent(
+            own ->
+                sections.add(
+                    new Section(
+                        "Your decision while blind",
+                        List.of(
+                            new Section.Line(
+                                own.label(),
+                                ScrutinyAudit.text(
+                                    sampled.ownDecision(), ScrutinyAuditEvent.OWN_REASONS)),
+                            new Section.Line(
+                                "",
+                                sampled.decision().status().outcome().equals(Optional.of(own.id()))
+                                    ? "The decision makers chose the same outcome."
+                                    : "The decision makers chose a different outcome.")))));
+    sections.add(
+        Section.of(
+            "Decision and reasons",
+            outcomes(sampled.decision().deliberations().stream()),
+            "None that you can read."));
+    sections.add(new Section("Quorum", quorum()));
+    sections.add(
+        Section.of("Timing", timing(), "Not set: the policy has no time limit for this decision."));
+    sections.add(
+        Section.of(
+            "National and other outside feedback",
+            outcomes(
+                review.steps().stream()
+                    .filter(
+                        step ->
+                            step.state() == StepStatus.State.MET
+                                && isOutsideFeedback(step.step()))),
+            "None recorded."));
+    return sections;
+  }
+
+  /** An outside body's own step, or the task that records its reply to a notice. */
+  private boolean isOutsideFeedback(Step step) {
+    return step.owner() instanceof Owner.Outside
+        || (!step.asks().isEmpty()
+            && step.guard()
+                .prerequisites()
+                .flatMap(after -> review.type().step(after.step()).stream())
+                .anyMatch(
+                    earlier ->
+                        earlier instanceof Step.Obligation notice
+                            && review.type().precedes(sampled.decision().step().id(), notice.id())
+                            && notice.tells().stream().anyMatch(Owner.Outside.class::isInstance)));
+  }
+
+  private List<Section.Line> outcomes(Stream<StepStatus> steps) {
+    List<Section.Line> lines = new ArrayList<>();
+    ReviewRecord record = ReviewRecord.current(view, review);
+    steps
+        .flatMap(
+            step ->
+                view
+                    .assessment()
+                    .review(review.review())
+                    .flatMap(shown -> shown.step(step.step().id()))
+                    .stream())
+        .forEach(
+            step -> {
+              lines.add(
+                  new Section.Line(
+                      step.step().name(),
+                      step.outcomeLabel().filter(label -> !label.isEmpty()).orElse("Recorded")
+                          + step.met()
+                              .map(met -> " (" + LondonTime.format(met.day()) + ")")
+                              .orElse("")));
+              record
+                  .answers(step)
+                  .forEach(
+                      answer -> lines.add(new Section.Line(answer.field().label(), answer.text())));
+            });
+    return lines;
+  }
+
+  private List<Section.Line> quorum() {
+    List<Section.Line> lines = new ArrayList<>();
+    for (StepStatus step : sampled.decision().deliberations()) {
+      view.history().stream()
+          .filter(entry -> step.place().equals(Optional.of(entry.place())))
+          .forEach(
+              entry ->
+                  entry
+                      .what()
+                      .basedOnSitting()
+                      .ifPresent(
+                          sitting ->
+                              lines.add(
+                                  new Section.Line(
+                                      step.step().name(), attendance(sitting, entry)))));
+    }
+    if (lines.isEmpty()) {
+      lines.add(new Section.Line("", "This was not decided at a recorded meeting."));
+    }
+    Engine.figures(sampled.loaded().caseFile(), request.now()).stream()
+        .filter(figures -> figures.review().equals(review.review()) && figures.inquorate() > 0)
+        .forEach(
+            figures ->
+                lines.add(
+                    new Section.Line(
+                        "Decisions set aside as inquorate",
+                        Integer.toString(figures.inquorate()))));
+    return lines;
+  }
+
+  private String attendance(Sitting sitting, JournalEntry entry) {
+    Optional<Rule> rule =
+        view.frameworks()
+            .version(review.version())
+            .map(framework -> framework.bodies().get(sitting.body()))
+            .flatMap(Constitution::quorumRule);
+    String verdict =
+        rule.map(
+                quorum ->
+                    entry.verdict().marks().stream()
+                        .filter(flag -> flag.rule().equals(Optional.of(quorum.id().value())))
+                        .map(EntryFlag::says)
+                        .findFirst()
+                        .orElse("Quorate."))
+            .orElse("Quorum not set.");
+    return verdict
+        + " Present: "
+        + sitting.present().stream()
+            .map(Attendee::shownAs)
+            .distinct()
+            .collect(Collectors.joining("; "))
+        + ".";
+  }
+
+  private List<Section.Line> timing() {
+    return sampled.deadlines().stream()
+        .map(
+            due ->
+                new Section.Line(
+                    due.late(request.now()).map(late -> "Late by " + late).orElse("On time"),
+                    due.says()))
+        .toList();
+  }
+}

@@ -1,0 +1,109 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.rule.Sentence;
+
+/** Totals an audit's completed worksheets. A case that is still blind is never among them. */
+record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
+
+  List<Section.Line> lines() {
+    ScrutinyAuditEvent.ScrutinySampleTaken sample = work.sample();
+    List<Section.Line> lines = new ArrayList<>();
+    lines.add(
+        new Section.Line(
+            "Type of review", sample.concept().map(Sentence::capitalise).orElse("All types")));
+    if (sample.drawn().isEmpty()) {
+      lines.add(new Section.Line("Sample", "There were no decided reviews to audit."));
+      return lines;
+    }
+    ReviewType type = audit.review().type();
+    List<SampledCase> done =
+        audit.cases().stream()
+            .flatMap(Optional::stream)
+            .filter(sampled -> sampled.state(type) == ScrutinyAuditView.CaseState.COMPLETED)
+            .toList();
+    lines.add(
+        new Section.Line(
+            "Sample",
+            sample.drawn().size()
+                + " of the "
+                + sample.population()
+                + (sample.population() == 1 ? " decided case" : " decided cases")
+                + " that the auditor could read, chosen at random"));
+    long leftOut = work.count(ScrutinyAuditView.CaseState.LEFT_OUT);
+    lines.add(
+        new Section.Line(
+            "Cases audited",
+            done.size()
+                + " of "
+                + sample.drawn().size()
+                + (leftOut == 0
+                    ? ""
+                    : ". "
+                        + leftOut
+                        + " left out, because of a conflict of interest or because the record was no longer available")));
+    addShare(lines, "Cases in which the auditor had taken part", done, SampledCase::tookPart);
+    addShare(
+        lines,
+        "Same decision reached blind",
+        done.stream().filter(sampled -> sampled.ownOption().isPresent()).toList(),
+        sampled -> sampled.ownOption().equals(sampled.decision().status().outcome()));
+    addShare(
+        lines,
+        "Decided within the time limit",
+        done.stream().filter(sampled -> !sampled.deadlines().isEmpty()).toList(),
+        sampled -> !sampled.wasLate());
+    for (PathwayQuestion question : ScrutinyRules.worksheet(type)) {
+      Field field = question.field();
+      if (!done.isEmpty()
+          && (field.kind() == FieldKind.CHOICE || field.kind() == FieldKind.YES_NO)) {
+        lines.add(
+            new Section.Line(
+                field.id().equals(ScrutinyRules.VERDICT_ID)
+                    ? "Auditor’s view of the decision"
+                    : field.label(),
+                tally(field, done)));
+      }
+    }
+    return lines;
+  }
+
+  private static void addShare(
+      List<Section.Line> lines,
+      String label,
+      List<SampledCase> cases,
+      Predicate<SampledCase> test) {
+    if (!cases.isEmpty()) {
+      lines.add(
+          new Section.Line(label, cases.stream().filter(test).count() + " of " + cases.size()));
+    }
+  }
+
+  /** Lists the answers with their counts, the commonest first. */
+  private static String tally(Field field, List<SampledCase> cases) {
+    return cases.stream()
+        .map(
+            sampled ->
+                Optional.ofNullable(sampled.answers().get(field.id()))
+                    .map(field::words)
+                    .orElse("Not answered"))
+        .collect(Collectors.groupingBy(answer -> answer, TreeMap::new, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+        .map(count -> count.getKey() + ": " + count.getValue())
+        .collect(Collectors.joining(". "));
+  }
+}

@@ -1,0 +1,273 @@
+package org.candour.application.assurance.scrutiny;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.application.reviews.reports.ReportService;
+import org.candour.application.work.worklist.OpenTaskQuery;
+import org.candour.application.work.worklist.WorkListQueries;
+import org.candour.domain.body.frequency.ExpectedOccurrence;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.ScrutinyRules;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.RecurringObligation;
+import org.candour.engine.reports.ReportTask;
+import org.candour.engine.validation.Authority;
+
+/** Builds the caller's {@link ScrutinyWorkspace} in one partnership. */
+record WorkspaceBuilder(RequestContext request) {
+
+  private static final Duration MEETINGS_EITHER_SIDE = Duration.ofDays(92);
+  private static final int MAX_CASE_TASKS = 10;
+  private static final int MAX_TASKS_READ = 50;
+
+  ScrutinyWorkspace build() {
+    List<ScrutinyAuditView> audits =
+        ScrutinyAudit.all(request).stream().map(ScrutinyAudit::summary).toList();
+    boolean scrutinises = request.caller().scrutinises();
+    return new ScrutinyWorkspace(
+        request.caller(),
+        scrutinises ? tasks(audits) : List.of(),
+        audits,
+        scrutinises && DiaryHandler.type(request).isPresent(),
+        diary(),
+        scrutinises ? meetings() : List.of());
+  }
+
+  private List<ScrutinyWorkspace.Task> tasks(List<ScrutinyAuditView> audits) {
+    Framework framework = request.caller().framework();
+    Authority authority = ScrutinyAudit.authority(request);
+    Set<String> posts = authority.postsOf(request.person());
+    Map<String, Optional<BodyView>> bodies = new HashMap<>();
+    RecurringDutyCalculator calculator =
+        new RecurringDutyCalculator(
+            request.partnership(), request.tx(), request.data(), request.now());
+    List<ScrutinyWorkspace.Task> tasks = new ArrayList<>();
+    Map<String, LocalDate> dueByType = new HashMap<>();
+    for (RecurringDuty duty : framework.duties().values()) {
+      if (!(duty.owner() instanceof Owner.HolderOf holder && posts.contains(holder.post()))) {
+        continue;
+      }
+      ScrutinyRules opens =
+          duty.opens()
+              .flatMap(framework::pathway)
+              .map(ScrutinyRules::of)
+              .orElse(ScrutinyRules.NONE);
+      bodies
+          .computeIfAbsent(
+              duty.body().orElse(BodyFile.NO_BODY), body -> calculator.of(request.person(), body))
+          .stream()
+          .flatMap(view -> view.obligations(duty.id()).stream())
+          .map(RecurringObligation::expected)
+          .filter(ExpectedOccurrence::open)
+          .map(ExpectedOccurrence::by)
+          .min(Comparator.naturalOrder())
+          .ifPresent(
+              due -> {
+                if (opens.report().isPresent()) {
+                  dueByType.put(duty.opens().orElseThrow(), due);
+                } else if (opens.diary()) {
+                  tasks.add(
+                      task(
+                          ScrutinyWorkspace.TaskKind.DIARY,
+                          "",
+                          "Record a one-to-one",
+                          duty.name(),
+                          Optional.of(due)));
+                } else {
+                  tasks.add(
+                      task(
+                          ScrutinyWorkspace.TaskKind.DUTY,
+                          duty.id(),
+                          duty.name(),
+                          "Recurring task",
+                          Optional.of(due)));
+                }
+              });
+    }
+    framework.matterTypes().stream()
+        .filter(type -> authority.audits(request.person(), type))
+        .forEach(
+            type ->
+                tasks.add(auditTask(type, audits, Optional.ofNullable(dueByType.get(type.id())))));
+    tasks.addAll(caseTasks(audits));
+    tasks.sort(
+        Comparator.comparing((ScrutinyWorkspace.Task task) -> task.due().orElse(LocalDate.MAX))
+            .thenComparing(task -> task.kind() != ScrutinyWorkspace.TaskKind.AUDIT)
+            .thenComparing(ScrutinyWorkspace.Task::kind));
+    return tasks;
+  }
+
+  private ScrutinyWorkspace.Task auditTask(
+      ReviewType type, List<ScrutinyAuditView> audits, Optional<LocalDate> due) {
+    return audits.stream()
+        .filter(audit -> audit.type().id().equals(type.id()) && audit.submitted().isEmpty())
+        .findFirst()
+        .map(
+            audit ->
+                task(
+                    ScrutinyWorkspace.TaskKind.AUDIT,
+                    audit.reference(),
+                    nextStep(audit),
+                    type.name() + ": " + Sentence.uncapitalise(audit.status()),
+                    due))
+        .orElseGet(
+            () ->
+                task(
+                    ScrutinyWorkspace.TaskKind.BEGIN_AUDIT,
+                    type.id(),
+                    "Begin the " + Sentence.uncapitalise(type.name()),
+                    "Not begun",
+                    due));
+  }
+
+  private static String nextStep(ScrutinyAuditView audit) {
+    return audit
+        .work()
+        .map(
+            work ->
+                work.completed() < work.total()
+                    ? "Finish the " + Sentence.uncapitalise(audit.type().name())
+                    : "Write and submit your report")
+        .orElse(
+            audit.canSample()
+                ? "Choose the audit sample"
+                : "View the " + Sentence.uncapitalise(audit.type().name()));
+  }
+
+  /** Returns the person's own tasks. Their agency's are no part of scrutiny. */
+  private List<ScrutinyWorkspace.Task> caseTasks(List<ScrutinyAuditView> audits) {
+    WorkListQueries lists = new WorkListQueries(request);
+    AccessScope scope = lists.owingScope();
+    List<String> agencies =
+        request.caller().agencies().stream()
+            .map(request.caller().framework().register()::agencyName)
+            .toList();
+    List<String> underWay =
+        audits.stream()
+            .filter(audit -> audit.submitted().isEmpty())
+            .map(ScrutinyAuditView::reference)
+            .toList();
+    List<ScrutinyWorkspace.Task> tasks = new ArrayList<>();
+    lists
+        .firstTasks(scope, new AssignedActionQuery(lists.request()), MAX_TASKS_READ)
+        .rows()
+        .stream()
+        .filter(row -> !row.reference().isEmpty() && !agencies.contains(row.owesName()))
+        .forEach(
+            row ->
+                tasks.add(
+                    caseTask(
+                        row.reference(),
+                        row.stepName(),
+                        Optional.of(LondonTime.lastDay(row.dueBefore())))));
+    ReportService.tasks(request).stream()
+        .filter(task -> task.kind() == ReportTask.Kind.WRITE_SECTION)
+        .forEach(task -> tasks.add(caseTask(task.reference(), task.name(), task.dueDate())));
+    new OpenTaskQuery(request, scope)
+        .undated(true, MAX_TASKS_READ).stream()
+            .filter(task -> task.agency().isEmpty() && !underWay.contains(task.reference()))
+            .forEach(
+                task -> tasks.add(caseTask(task.reference(), task.row().name(), Optional.empty())));
+    return tasks.stream()
+        .distinct()
+        .sorted(Comparator.comparing(task -> task.due().orElse(LocalDate.MAX)))
+        .limit(MAX_CASE_TASKS)
+        .toList();
+  }
+
+  private ScrutinyWorkspace.Task caseTask(String reference, String name, Optional<LocalDate> due) {
+    return task(ScrutinyWorkspace.TaskKind.CASE, reference, name, reference, due);
+  }
+
+  private ScrutinyWorkspace.Task task(
+      ScrutinyWorkspace.TaskKind kind,
+      String target,
+      String name,
+      String about,
+      Optional<LocalDate> due) {
+    LocalDate today = LondonTime.dayOf(request.now());
+    long late =
+        due.filter(today::isAfter)
+            .map(
+                day ->
+                    day.plusDays(1)
+                        .datesUntil(today.plusDays(1))
+                        .filter(each -> request.data().calendar().closed(each).isEmpty())
+                        .count())
+            .orElse(0L);
+    return new ScrutinyWorkspace.Task(kind, target, name, about, due, late);
+  }
+
+  private List<ScrutinyWorkspace.DiaryEntry> diary() {
+    return DiaryHandler.ownEntries(request).stream()
+        .map(
+            entry ->
+                new ScrutinyWorkspace.DiaryEntry(
+                    entry.place(),
+                    entry.event().activity(),
+                    entry.event().on(),
+                    entry.planned(),
+                    entry
+                        .event()
+                        .body()
+                        .flatMap(
+                            body -> entry.event().meeting().map(meeting -> body + "/" + meeting)),
+                    entry
+                        .event()
+                        .answers()
+                        .getOrDefault(ScrutinyAuditEvent.SUBJECT, new Value.Erased())
+                        .words(),
+                    ScrutinyAudit.text(entry.event().answers(), ScrutinyAuditEvent.NOTES)))
+        .sorted(Comparator.comparing(ScrutinyWorkspace.DiaryEntry::on).reversed())
+        .toList();
+  }
+
+  private AccessScope scope() {
+    return AccessScope.of(
+        Engine.accessProfile(
+            request.data().history(),
+            request.data().appointments(),
+            request.person(),
+            request.now()));
+  }
+
+  private List<ScrutinyWorkspace.Meeting> meetings() {
+    return request
+        .tx()
+        .meetings()
+        .between(
+            request.partnership(),
+            scope(),
+            request.now().minus(MEETINGS_EITHER_SIDE),
+            request.now().plus(MEETINGS_EITHER_SIDE))
+        .stream()
+        .filter(meeting -> !meeting.cancelled())
+        .map(
+            meeting ->
+                new ScrutinyWorkspace.Meeting(
+                    meeting.body() + "/" + meeting.meeting(),
+                    request.bodyName(meeting.body()),
+                    LondonTime.dayOf(meeting.startsAt())))
+        .toList();
+  }
+}

@@ -1,5 +1,0 @@
-/** Commands and queries on multi-agency audits and self-assessments. */
-@NullMarked
-package org.candour.application.audit;
-
-import org.jspecify.annotations.NullMarked;

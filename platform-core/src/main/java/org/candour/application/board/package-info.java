@@ -1,5 +1,0 @@
-/** The partnership overview, its board paper and the review log. */
-@NullMarked
-package org.candour.application.board;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Ordinary business: agenda items that are not decisions in a case, motions and public meetings.
- */
-@NullMarked
-package org.candour.application.business;
-
-import org.jspecify.annotations.NullMarked;

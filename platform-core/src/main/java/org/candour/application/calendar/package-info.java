@@ -1,8 +1,0 @@
-/**
- * Office closure days set by a partnership: previewing their effect on deadlines, recording them
- * and recalculating deadlines.
- */
-@NullMarked
-package org.candour.application.calendar;
-
-import org.jspecify.annotations.NullMarked;

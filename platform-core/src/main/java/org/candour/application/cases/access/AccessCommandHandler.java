@@ -1,0 +1,210 @@
+package org.candour.application.cases.access;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.CapacityFormatter;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.text.NameComparator;
+import org.candour.engine.validation.Authority;
+
+/** Appends access-related entries to a case journal and builds the view of who has access. */
+record AccessCommandHandler(CaseCommandHandler cases) {
+
+  private CommandContext change() {
+    return cases.context();
+  }
+
+  /** The result of an access command, including whether the caller still has access to the case. */
+  record Result(CaseRow row, boolean open) {}
+
+  Result handle(RequestContext.OpenedCase opened, AccessCommand command) {
+    change().requireKnownPerson(command.person());
+    CaseCommandHandler.UpdatedCase grown = append(opened, toEvent(command));
+    return new Result(grown.row(), change().request().hasAccess(opened.row().id()));
+  }
+
+  private CaseCommandHandler.UpdatedCase append(
+      RequestContext.OpenedCase opened, JournalEvent event) {
+    // the agreement of the last required member also records the body's decision
+    return Optional.of(event)
+        .filter(AccessEvent.AnswerAgreed.class::isInstance)
+        .flatMap(agreed -> ((AccessEvent.AnswerAgreed) agreed).said())
+        .flatMap(
+            together ->
+                cases.appendIfAccepted(opened.row(), opened.journal(), List.of(event, together)))
+        .orElseGet(() -> cases.append(opened.row(), opened.journal(), List.of(event)));
+  }
+
+  private static JournalEvent toEvent(AccessCommand command) {
+    if (command instanceof AccessCommand.DeclareConflict declareConflict) {
+      return new AccessEvent.ConflictDeclared(
+          declareConflict.person(), reason(declareConflict.reason()));
+    }
+    if (command instanceof AccessCommand.EndConflict endConflict) {
+      return new AccessEvent.ConflictEnded(endConflict.person(), reason(endConflict.reason()));
+    }
+    if (command instanceof AccessCommand.Declare declare) {
+      return new AccessEvent.DeclarationsMade(declare.person(), declare.declarations());
+    }
+    if (command instanceof AccessCommand.TakePart takePart) {
+      return new AccessEvent.TakesPart(takePart.agency(), takePart.person(), takePart.contact());
+    }
+    if (command instanceof AccessCommand.EndPart endPart) {
+      return new AccessEvent.TakesPartNoLonger(endPart.agency(), endPart.person());
+    }
+    if (command instanceof AccessCommand.GiveAccess giveAccess) {
+      return new AccessEvent.AccessGiven(giveAccess.person(), giveAccess.until(), Map.of());
+    }
+    if (command instanceof AccessCommand.RefuseAccess refuseAccess) {
+      return new AccessEvent.AccessRefused(refuseAccess.person(), reason(refuseAccess.reason()));
+    }
+    if (command instanceof AccessCommand.AgreeOnAccess agreeOnAccess) {
+      return new AccessEvent.AnswerAgreed(
+          agreeOnAccess.person(),
+          agreeOnAccess.act(),
+          agreeOnAccess.until(),
+          reason(agreeOnAccess.reason()));
+    }
+    AccessCommand.EndAccess endAccess = (AccessCommand.EndAccess) command;
+    return new AccessEvent.AccessEnded(endAccess.person(), reason(endAccess.reason()));
+  }
+
+  private static Map<String, Value> reason(String text) {
+    return text.isBlank() ? Map.of() : Map.of(AccessRecord.REASON, new Value.Text(text));
+  }
+
+  /**
+   * Records an access request if the case exists, the user has no access yet and they have no
+   * pending request. The caller is not told whether it was recorded.
+   */
+  void requestAccess(String reference, String reason) {
+    PersonId person = change().person();
+    Optional<CaseRow> row = change().data().caseOf(reference);
+    if (row.isEmpty() || change().request().open(row.get()).isPresent()) {
+      return;
+    }
+    LoadedCase file = change().data().cases().load(row.get().id(), change().now());
+    if (!Engine.access(file.caseFile()).waiting().containsKey(person)) {
+      cases.appendIfAccepted(
+          row.get(), file.journal(), List.of(new AccessEvent.AccessAsked(person, reason(reason))));
+    }
+  }
+
+  /**
+   * Builds the view for users who decide access requests or may declare conflicts of interest for
+   * others. An agency's contact sees only the part about that agency.
+   */
+  Optional<AccessView> view(RequestContext.OpenedCase opened) {
+    PersonId person = change().person();
+    boolean answers = Engine.decidesAccessRequests(opened.caseFile(), opened.assessment(), person);
+    boolean declares = Engine.mayDeclareConflicts(opened.caseFile(), opened.assessment(), person);
+    List<AccessView.AgencyRepresentatives> agencies =
+        new AgencyRepresentativeViewBuilder(change().request(), opened).namedBy(person);
+    boolean managesAccess =
+        answers || (declares && change().request().reads(opened.row().id(), ReviewType.OF_CASE));
+    if ((!managesAccess && agencies.isEmpty()) || !opened.undeclared().isEmpty()) {
+      return Optional.empty();
+    }
+    AccessRecord record = Engine.access(opened.caseFile());
+    String reference = opened.row().reference();
+    return Optional.of(
+        new AccessView(
+            reference,
+            CaseViewBuilder.title(opened.assessment()),
+            agencies,
+            managesAccess ? readers(opened, record) : List.of(),
+            answers ? waiting(record) : List.of(),
+            managesAccess ? excluded(record) : List.of(),
+            managesAccess ? new TreeMap<>(change().data().names()) : Map.of(),
+            answers,
+            Engine.jointAccessBody(opened.caseFile(), opened.assessment(), person).map(Owner::said),
+            declares,
+            JournalWriter.tag(opened.journal().head()).hex()));
+  }
+
+  private List<AccessView.Waiting> waiting(AccessRecord record) {
+    return record.waiting().values().stream()
+        .map(
+            pendingRequest ->
+                new AccessView.Waiting(
+                    pendingRequest.person().value(),
+                    name(pendingRequest.person()),
+                    capacity(pendingRequest.person()),
+                    pendingRequest.reason(),
+                    pendingRequest.asked()))
+        .toList();
+  }
+
+  /** A blind audit is listed only once its author can no longer end it themselves. */
+  private List<AccessView.Excluded> excluded(AccessRecord record) {
+    Authority today =
+        Authority.at(change().now(), change().data().history(), change().data().appointments());
+    return record.excluded().entrySet().stream()
+        .filter(
+            entry ->
+                record.conflicts().containsKey(entry.getKey())
+                    || !today.scrutinises(entry.getKey()))
+        .map(
+            entry ->
+                new AccessView.Excluded(
+                    entry.getKey().value(), name(entry.getKey()), entry.getValue()))
+        .toList();
+  }
+
+  private List<AccessView.Reader> readers(RequestContext.OpenedCase opened, AccessRecord record) {
+    return change().data().appointments().at(change().now()).all().stream()
+        .filter(a -> a.isActiveOn(LondonTime.dayOf(change().now())))
+        .map(Appointment::person)
+        .distinct()
+        .flatMap(person -> reader(opened, record, person).stream())
+        .sorted(Comparator.comparing(AccessView.Reader::name, NameComparator.UK))
+        .toList();
+  }
+
+  private Optional<AccessView.Reader> reader(
+      RequestContext.OpenedCase opened, AccessRecord record, PersonId person) {
+    AccessDecision access = Engine.checkAccess(opened.caseFile(), opened.assessment(), person);
+    return access.open()
+        ? Optional.of(
+            new AccessView.Reader(
+                person.value(),
+                name(person),
+                capacity(person),
+                access.accessReasons(),
+                Optional.ofNullable(record.given().get(person))
+                    .filter(until -> !LondonTime.dayOf(change().now()).isAfter(until))))
+        : Optional.empty();
+  }
+
+  private String name(PersonId person) {
+    return change().data().names().getOrDefault(person.value(), person.value());
+  }
+
+  private String capacity(PersonId person) {
+    Instant now = change().now();
+    return CapacityFormatter.of(
+        person, change().data(), change().caller().framework(), LondonTime.dayOf(now));
+  }
+}

@@ -1,0 +1,119 @@
+package org.candour.application.cases.access;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AccessRequestCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.domain.rule.Reason;
+
+/** Views and changes who has access to a case. Only the view discloses case content. */
+public record AccessService(CommandRunner runner, QueryRunner queries) {
+
+  /** Acknowledges an access request without revealing whether the case exists. */
+  public record RequestAccepted() {}
+
+  /**
+   * The result of an access command.
+   *
+   * @param open whether the caller still has access to the case
+   */
+  public record AccessResult(String reference, boolean open) {}
+
+  /**
+   * Returns who has access to a case. Empty for users who can neither decide requests nor declare
+   * conflicts of interest for others.
+   */
+  public Optional<AccessView> view(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.ACCESS,
+        reference,
+        (request, opened) ->
+            entries(new CommandContext(request, CommandOptions.now())).view(opened));
+  }
+
+  /**
+   * Returns every agency with its possible contacts for a case, and no other case content. Empty
+   * unless the caller is in the business unit, which sets the contacts.
+   */
+  public List<AccessView.AgencyRepresentatives> contacts(TenantUser user, String reference) {
+    return queries
+        .read(
+            user,
+            request ->
+                request
+                    .open(reference)
+                    .filter(opened -> request.caller().inBusinessUnit())
+                    .map(opened -> new AgencyRepresentativeViewBuilder(request, opened).all())
+                    .orElse(List.of()))
+        .orElse(List.of());
+  }
+
+  /**
+   * Requests access to a case by reference. The response is the same whether or not the case
+   * exists.
+   */
+  public Outcome<RequestAccepted> requestAccess(
+      TenantUser user, String reference, String reason, CommandOptions options) {
+    if (reason.isBlank()) {
+      return queries.read(user, RequestContext::caller).isEmpty()
+          ? new Outcome.NotFound<>("partnership")
+          : new Outcome.Refused<>(List.of(Reason.input("reason", "Enter why you need access.")));
+    }
+    return runner.write(
+        user,
+        new AccessRequestCommand.AskAccess(reference, reason),
+        options,
+        Optional.empty(),
+        context -> {
+          // ignore the caller's options, or a refusal would reveal that the case exists
+          entries(new CommandContext(context.request(), CommandOptions.now()))
+              .requestAccess(reference.strip(), reason);
+          return new CommandRunner.Written<>(new RequestAccepted(), reference.strip());
+        },
+        where -> new Outcome.Done<>(new RequestAccepted()));
+  }
+
+  /** Executes an access command on a case. */
+  public Outcome<AccessResult> execute(
+      TenantUser user, String reference, AccessCommand command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(reference),
+        context -> {
+          RequestContext.OpenedCase opened =
+              context
+                  .request()
+                  .open(reference)
+                  .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+          AccessCommandHandler.Result result = entries(context).handle(opened, command);
+          return new CommandRunner.Written<>(
+              new AccessResult(result.row().reference(), result.open()), result.row().reference());
+        },
+        where -> new Outcome.Done<>(new AccessResult(where, hasAccess(user, where))));
+  }
+
+  private static AccessCommandHandler entries(CommandContext context) {
+    return new AccessCommandHandler(new CaseCommandHandler(context));
+  }
+
+  /**
+   * Returns whether the user has access to a case. Nothing is disclosed, so nothing is written to
+   * the access log.
+   */
+  public boolean hasAccess(TenantUser user, String reference) {
+    return queries.read(user, request -> request.open(reference).isPresent()).orElse(false);
+  }
+}

@@ -1,0 +1,298 @@
+package org.candour.application.cases.family;
+
+import static org.candour.application.cases.family.GenogramSymbols.GREY;
+import static org.candour.application.cases.family.GenogramSymbols.INK;
+import static org.candour.application.cases.family.GenogramSymbols.NAVY;
+import static org.candour.application.cases.family.GenogramSymbols.WHITE;
+import static org.candour.application.cases.family.GenogramSymbols.line;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.cases.family.GenogramSymbols.Symbol;
+import org.candour.document.drawing.Drawing;
+import org.candour.domain.criteria.Value;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Relationship;
+import org.candour.engine.family.Sex;
+
+/** Draws a family tree: the household's shading, then the lines, then the people and the key. */
+final class GenogramPainter {
+  private static final int COLUMN_WIDTH = 148;
+  private static final int MIN_WIDTH = 560;
+  private static final int SYMBOL_SIZE = 22;
+  private static final int LINE_HEIGHT = 16;
+  private static final int LINE_LENGTH = 17;
+  private static final int MAX_LINES = 2;
+
+  /** The space above a symbol, for the lines between partners who are not side by side. */
+  private static final int HEADROOM = 18;
+
+  /** The distance between horizontal lines that would otherwise overlap. */
+  private static final int LANE = 11;
+
+  private final Family family;
+  private final FamilyTree tree;
+  private final GenogramLayout layout;
+  private final LocalDate today;
+  private final List<Drawing.Shape> shapes = new ArrayList<>();
+  private final Set<Symbol> used = EnumSet.noneOf(Symbol.class);
+  private final Map<FamilyTree.SiblingGroup, Integer> lanes = new HashMap<>();
+  private final int[] rowTops;
+  private final int[] rowBottoms;
+  private final int width;
+
+  private record Caption(String text, boolean isName) {}
+
+  GenogramPainter(Family family, FamilyTree tree, LocalDate today) {
+    this.family = family;
+    this.tree = tree;
+    this.today = today;
+    layout = new GenogramLayout(family, tree);
+    width = Math.max(MIN_WIDTH, pixels(layout.columnCount()));
+    rowTops = new int[layout.rowCount()];
+    rowBottoms = new int[layout.rowCount()];
+    for (int row = 0; row < rowTops.length; row++) {
+      rowTops[row] = (row == 0 ? 0 : rowBottoms[row - 1]) + LANE * assignLanes(row);
+      int lines = inRow(row).mapToInt(member -> captions(member).size()).max().orElse(0);
+      rowBottoms[row] = rowTops[row] + HEADROOM + 2 * SYMBOL_SIZE + LINE_HEIGHT * lines + 16;
+    }
+  }
+
+  Drawing paint(String description) {
+    List<FamilyMember> members =
+        family.members().stream().filter(member -> tree.includes(member.id())).toList();
+    if (members.stream().filter(FamilyMember::inHousehold).count() > 1) {
+      members.stream().filter(FamilyMember::inHousehold).forEach(this::shade);
+    }
+    tree.couples().forEach(this::join);
+    tree.siblingGroups().forEach(this::join);
+    members.forEach(this::draw);
+    int height =
+        GenogramSymbols.drawKey(used, rowBottoms[rowBottoms.length - 1] + 8, width, shapes);
+    return new Drawing(width, height, description, shapes);
+  }
+
+  /** Gives the bar over each group of siblings a height at which it meets no other. */
+  private int assignLanes(int row) {
+    List<Integer> ends = new ArrayList<>();
+    List<FamilyTree.SiblingGroup> groups =
+        tree.siblingGroups().stream()
+            .filter(group -> layout.row(group.children().get(0)) == row)
+            .sorted(Comparator.comparingInt(group -> span(group).getMin()))
+            .toList();
+    for (FamilyTree.SiblingGroup group : groups) {
+      int lane = 0;
+      while (lane < ends.size() && ends.get(lane) + LANE > span(group).getMin()) {
+        lane++;
+      }
+      if (lane == ends.size()) {
+        ends.add(0);
+      }
+      ends.set(lane, span(group).getMax());
+      lanes.put(group, lane);
+    }
+    return ends.size();
+  }
+
+  private IntSummaryStatistics span(FamilyTree.SiblingGroup group) {
+    IntSummaryStatistics span = group.children().stream().mapToInt(this::x).summaryStatistics();
+    if (!group.parents().isEmpty()) {
+      span.accept(x(layout.descent(group)));
+    }
+    return span;
+  }
+
+  private void shade(FamilyMember member) {
+    int row = layout.row(member.id());
+    int x = x(member.id());
+    used.add(Symbol.HOUSEHOLD);
+    shapes.add(
+        GenogramSymbols.household(
+            x - COLUMN_WIDTH / 2,
+            row == 0 ? 0 : rowBottoms[row - 1],
+            x + COLUMN_WIDTH / 2,
+            rowBottoms[row]));
+  }
+
+  private void join(FamilyTree.Couple couple) {
+    int left = Math.min(x(couple.first()), x(couple.second()));
+    int right = Math.max(x(couple.first()), x(couple.second()));
+    int y = y(couple.first());
+    int level = level(couple.first(), couple.second());
+    boolean partners = couple.kind() == Relationship.Kind.PARTNER;
+    int inset = level == y ? 0 : 10;
+    shapes.add(
+        line(
+            partners,
+            left + inset,
+            y,
+            left + inset,
+            level,
+            right - inset,
+            level,
+            right - inset,
+            y));
+    if (couple.kind() == Relationship.Kind.FORMER_PARTNER) {
+      int slash = right - COLUMN_WIDTH / 2 + 22;
+      shapes.add(line(false, slash - 5, level + 9, slash + 5, level - 9));
+      used.add(Symbol.SEPARATED);
+    } else {
+      used.add(partners ? Symbol.PARTNERS : Symbol.COUPLE);
+    }
+  }
+
+  /** Returns the height of the line between partners, which passes over anyone between them. */
+  private int level(String one, String other) {
+    long between = Math.round(Math.abs(layout.column(one) - layout.column(other))) - 1;
+    return between == 0 ? y(one) : y(one) - SYMBOL_SIZE - (between % 2 == 1 ? 8 : 14);
+  }
+
+  private void join(FamilyTree.SiblingGroup group) {
+    int bar = rowTops[layout.row(group.children().get(0))] - LANE * lanes.getOrDefault(group, 0);
+    shapes.add(line(false, span(group).getMin() - 1, bar, span(group).getMax() + 1, bar));
+    group.children().forEach(child -> shapes.add(line(false, x(child), bar, x(child), y(child))));
+    List<String> parents = group.parents();
+    if (!parents.isEmpty()) {
+      int from =
+          parents.size() == 2
+              ? level(parents.get(0), parents.get(1))
+              : belowCaptions(parents.get(0));
+      int x = x(layout.descent(group));
+      shapes.add(line(false, x, from, x, bar));
+    }
+    if (linesMayCross(group)) {
+      IntStream descent =
+          parents.isEmpty() ? IntStream.empty() : IntStream.of(x(layout.descent(group)));
+      IntStream.concat(descent, group.children().stream().mapToInt(this::x))
+          .forEach(x -> shapes.add(new Drawing.Circle(x, bar, 4, INK, Drawing.NONE)));
+    }
+  }
+
+  /** Where the bars of a row overlap, dots tell a junction from a crossing. */
+  private boolean linesMayCross(FamilyTree.SiblingGroup group) {
+    int row = layout.row(group.children().get(0));
+    return lanes.entrySet().stream()
+        .anyMatch(
+            lane -> lane.getValue() > 0 && layout.row(lane.getKey().children().get(0)) == row);
+  }
+
+  private int belowCaptions(String member) {
+    int lines = family.member(member).map(found -> captions(found).size()).orElse(0);
+    return y(member) + SYMBOL_SIZE + LINE_HEIGHT * lines + 10;
+  }
+
+  private void draw(FamilyMember member) {
+    int x = x(member.id());
+    int y = y(member.id());
+    Symbol symbol = symbolOf(member);
+    String fill = member.isSubject() ? NAVY : WHITE;
+    String ink = member.isSubject() ? WHITE : INK;
+    used.add(symbol);
+    if (member.isSubject()) {
+      shapes.addAll(GenogramSymbols.draw(symbol, x, y, SYMBOL_SIZE + 4, WHITE, NAVY));
+      shapes.addAll(GenogramSymbols.draw(symbol, x, y, SYMBOL_SIZE - 1, NAVY, Drawing.NONE));
+    } else {
+      shapes.addAll(GenogramSymbols.draw(symbol, x, y, SYMBOL_SIZE, fill, INK));
+    }
+    if (member.hasDied()) {
+      used.add(Symbol.DIED);
+      int reach = symbol == Symbol.MALE ? SYMBOL_SIZE : symbol == Symbol.FEMALE ? 15 : 11;
+      shapes.addAll(GenogramSymbols.draw(Symbol.DIED, x, y, reach, fill, ink));
+    } else {
+      member
+          .ageOn(today)
+          .ifPresent(age -> shapes.add(new Drawing.Label(x, y + 5, age, 15, true, true, ink)));
+    }
+    int baseline = y + SYMBOL_SIZE + 4;
+    for (Caption caption : captions(member)) {
+      baseline += LINE_HEIGHT;
+      shapes.add(
+          new Drawing.Label(
+              x,
+              baseline,
+              caption.text(),
+              14,
+              caption.isName(),
+              true,
+              caption.isName() ? INK : GREY));
+    }
+  }
+
+  private static Symbol symbolOf(FamilyMember member) {
+    if (member.isUnborn()) {
+      return Symbol.PREGNANCY;
+    }
+    return switch (member.sex().orElse(Sex.OTHER)) {
+      case MALE -> Symbol.MALE;
+      case FEMALE -> Symbol.FEMALE;
+      case OTHER -> Symbol.OTHER_SEX;
+    };
+  }
+
+  private List<Caption> captions(FamilyMember member) {
+    List<Caption> captions = new ArrayList<>();
+    wrap(member.displayName()).forEach(text -> captions.add(new Caption(text, true)));
+    String description =
+        member.isUnborn() && member.born().isPresent()
+            ? "Due " + member.born().get().words()
+            : family.relationshipOf(member);
+    wrap(description).forEach(text -> captions.add(new Caption(text, false)));
+    member
+        .diedOn()
+        .flatMap(Value::knownDay)
+        .ifPresent(died -> captions.add(new Caption("Died " + died.first().getYear(), false)));
+    return captions;
+  }
+
+  /** Wraps text to the width of a column. The list of the family has anything that is cut. */
+  private static List<String> wrap(String text) {
+    List<String> lines = new ArrayList<>();
+    for (String word : text.split("\\s+|(?<=-)", -1)) {
+      String last = lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+      String joined = last + (last.endsWith("-") ? "" : " ") + word;
+      if (lines.isEmpty() || (joined.length() > LINE_LENGTH && lines.size() < MAX_LINES)) {
+        lines.add(word);
+      } else {
+        lines.set(lines.size() - 1, joined);
+      }
+    }
+    return lines.stream().map(GenogramPainter::shorten).toList();
+  }
+
+  private static String shorten(String line) {
+    return line.codePointCount(0, line.length()) <= LINE_LENGTH
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, LINE_LENGTH - 1)) + "…";
+  }
+
+  private Stream<FamilyMember> inRow(int row) {
+    return family.members().stream()
+        .filter(member -> tree.includes(member.id()) && layout.row(member.id()) == row);
+  }
+
+  private int x(String member) {
+    return x(layout.column(member));
+  }
+
+  private int x(double column) {
+    return (width - pixels(layout.columnCount())) / 2 + pixels(column + 0.5);
+  }
+
+  private int y(String member) {
+    return rowTops[layout.row(member)] + HEADROOM + SYMBOL_SIZE;
+  }
+
+  private static int pixels(double columns) {
+    return (int) Math.round(columns * COLUMN_WIDTH);
+  }
+}

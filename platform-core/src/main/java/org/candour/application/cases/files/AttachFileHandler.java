@@ -1,0 +1,203 @@
+package org.candour.application.cases.files;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.FileCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.disclosure.SharedTexts;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.files.FileRepository;
+import org.candour.application.meetings.MeetingFiles;
+import org.candour.application.meetings.business.ItemPapers;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.BusinessEvent.PaperAttached;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.FileEvent.FileAttached;
+import org.candour.domain.journal.MeetingEvent.MeetingFileAttached;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.engine.Engine;
+
+/** Validates and records the attachment of one file in a journal. */
+record AttachFileHandler(
+    CommandRunner runner,
+    QueryRunner queries,
+    TenantUser who,
+    AttachmentTarget where,
+    CommandOptions terms) {
+  /** A placeholder file, used to check permission before the upload is read. */
+  private static final UploadReceiver.ReceivedFile PLACEHOLDER =
+      new UploadReceiver.ReceivedFile("", "", "", 0, "", "");
+
+  /** Returns whether the attachment would be accepted now. */
+  boolean isAllowed(Optional<Long> replaces) {
+    return queries.read(who, request -> isAllowed(request, replaces)).orElse(false);
+  }
+
+  /** Returns whether the attachment would be accepted, within an existing request. */
+  boolean isAllowed(RequestContext request, Optional<Long> replaces) {
+    try {
+      validate(new CommandContext(request, terms), PLACEHOLDER, replaces);
+      return !request.caller().closed();
+    } catch (RollbackException refused) {
+      return false;
+    }
+  }
+
+  /** Whether people beyond a case's readers could open the file. */
+  boolean isShared() {
+    return !(where instanceof AttachmentTarget.InCase target)
+        || queries
+            .read(
+                who,
+                request ->
+                    request
+                        .open(where.subject())
+                        .filter(
+                            opened ->
+                                new SharedTexts(
+                                        request,
+                                        Optional.of(opened.row()),
+                                        opened.journal().entries())
+                                    .includes(inCase(target, PLACEHOLDER, Optional.empty())))
+                        .isPresent())
+            .orElse(true);
+  }
+
+  /** Returns the refusal, and records it like any other. */
+  Outcome<Optional<Long>> refuse(Optional<Long> replaces) {
+    return attach(PLACEHOLDER, replaces, Optional.empty());
+  }
+
+  /** Returns the sequence number of the entry, or empty if the request repeats an earlier one. */
+  Outcome<Optional<Long>> attach(
+      UploadReceiver.ReceivedFile taken, Optional<Long> replaces, Optional<String> text) {
+    return runner.write(
+        who,
+        command(taken, replaces),
+        terms,
+        Optional.of(where.subject()),
+        context ->
+            new CommandRunner.Written<>(
+                Optional.of(
+                    write(
+                        new CommandContext(context.request(), terms, (request, file) -> text),
+                        taken,
+                        replaces)),
+                where.replyKey()),
+        before -> new Outcome.Done<>(Optional.empty()));
+  }
+
+  private FileCommand.AttachFile command(
+      UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    Optional<ReviewStepKey> of =
+        where instanceof AttachmentTarget.InCase inCase ? inCase.of() : Optional.empty();
+    return new FileCommand.AttachFile(
+        of.map(ReviewStepKey::review),
+        of.map(ReviewStepKey::step),
+        where instanceof AttachmentTarget.InCase otherInCase
+            ? otherInCase.agency()
+            : Optional.empty(),
+        replaces,
+        taken.name(),
+        taken.hash());
+  }
+
+  private void validate(
+      CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    if (where instanceof AttachmentTarget.AtMeeting at && at.item().isPresent()) {
+      papers(context, at).validate(context, paper(at, taken, replaces));
+    } else if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
+      MeetingFiles.validate(context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+    } else {
+      RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(where.subject());
+      CommandContext.requireAccepted(
+          Engine.validate(
+              opened.caseFile(),
+              opened.assessment(),
+              context.proposal(List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)))));
+    }
+  }
+
+  /** Returns the sequence number of the new entry. */
+  private long write(
+      CommandContext context, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    if (taken.equals(PLACEHOLDER)) {
+      validate(context, taken, replaces);
+      throw new RollbackException(new Outcome.NotFound<>("file"));
+    }
+    String subject;
+    long place;
+    if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
+      subject = Ids.ofBody(atMeeting.body());
+      place =
+          atMeeting.item().isPresent()
+              ? papers(context, atMeeting).attach(context, paper(atMeeting, taken, replaces))
+              : MeetingFiles.attach(
+                  context, atMeeting.body(), atMeeting(atMeeting, taken, replaces));
+    } else {
+      CaseCommandHandler handler = new CaseCommandHandler(context);
+      RequestContext.OpenedCase opened = handler.find(where.subject());
+      subject = opened.row().id();
+      handler.append(
+          opened.row(),
+          opened.journal(),
+          List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)));
+      place = opened.journal().entries().size() + 1L;
+    }
+    if (!context
+        .tx()
+        .repository(FileRepository.class)
+        .attach(context.partnership(), taken.id(), subject, place)) {
+      throw new IllegalStateException("Uploaded file not found");
+    }
+    return place;
+  }
+
+  private static FileAttached inCase(
+      AttachmentTarget.InCase inCase, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    return new FileAttached(
+        inCase.of().map(ReviewStepKey::review),
+        inCase.of().map(ReviewStepKey::step),
+        inCase.agency(),
+        file(taken, replaces),
+        answers(taken),
+        inCase.document().map(FileEvent.VersionOf::next));
+  }
+
+  private static ItemPapers papers(CommandContext context, AttachmentTarget.AtMeeting at) {
+    return new ItemPapers(context.request(), at.body(), at.meeting(), at.item().orElseThrow());
+  }
+
+  private static PaperAttached paper(
+      AttachmentTarget.AtMeeting at, UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    return new PaperAttached(
+        at.meeting(), at.item().orElseThrow(), file(taken, replaces), answers(taken));
+  }
+
+  private static MeetingFileAttached atMeeting(
+      AttachmentTarget.AtMeeting atMeeting,
+      UploadReceiver.ReceivedFile taken,
+      Optional<Long> replaces) {
+    return new MeetingFileAttached(atMeeting.meeting(), file(taken, replaces), answers(taken));
+  }
+
+  private static AttachedFile file(UploadReceiver.ReceivedFile taken, Optional<Long> replaces) {
+    return new AttachedFile(taken.id(), taken.type(), taken.length(), taken.sealed(), replaces);
+  }
+
+  private static Map<String, Value> answers(UploadReceiver.ReceivedFile taken) {
+    return Map.of(
+        AttachedFile.NAME, new Value.Text(taken.name()),
+        AttachedFile.HASH, new Value.Text(taken.hash()));
+  }
+}

@@ -1,0 +1,363 @@
+package org.candour.application.cases.files;
+
+import jakarta.inject.Inject;
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.files.ChunkStore;
+import org.candour.application.common.store.files.FileRepository;
+import org.candour.application.common.store.files.FileRow;
+import org.candour.application.meetings.MeetingFiles;
+import org.candour.application.meetings.MeetingService;
+import org.candour.application.meetings.MeetingViewLoader;
+import org.candour.application.meetings.business.ItemPapers;
+import org.candour.document.inspect.TextBlock;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.documents.ReviewDocuments;
+
+/**
+ * Attaches, lists, opens and erases the files of a case, step or meeting. A file is visible to the
+ * users who may see the answer it belongs to.
+ */
+@SingletonBean
+public class AttachmentService {
+  private final Store store;
+  private final FileStorageConfig storage;
+  private final CommandRunner runner;
+  private final QueryRunner queries;
+
+  @Inject
+  public AttachmentService(
+      Store store, ReferenceDataCache cache, InstantSource clock, FileStorageConfig storage) {
+    this.store = store;
+    this.storage = storage;
+    this.runner = new CommandRunner(store, cache, clock);
+    this.queries = new QueryRunner(store, cache, clock);
+  }
+
+  /**
+   * Attaches a file from a stream. Permission is checked before reading it and again once it has
+   * been received.
+   *
+   * @throws IOException if the upload is interrupted, in which case nothing is stored
+   */
+  public Outcome<FileView> attach(
+      TenantUser user, AttachmentTarget target, IncomingFile sent, CommandOptions options)
+      throws IOException {
+    AttachFileHandler attaching = new AttachFileHandler(runner, queries, user, target, options);
+    if (!attaching.isAllowed(sent.replaces())) {
+      return OutcomeMapper.map(attaching.refuse(sent.replaces()), none -> Optional.empty());
+    }
+    if (sent.length() > storage.largest()) { // rejected without reading any of it
+      RejectedFileException rejected =
+          RejectedFileException.tooLarge(FileNameSanitiser.of(sent.name()), storage.largest());
+      return new Outcome.Refused<>(List.of(rejected.reason()));
+    }
+    UploadReceiver.ReceivedFile taken;
+    try {
+      taken =
+          new UploadReceiver(user.partnership(), store, storage)
+              .receive(sent.name(), sent.content(), queries.now());
+    } catch (RejectedFileException rejected) {
+      return new Outcome.Refused<>(List.of(rejected.reason()));
+    }
+    try {
+      Outcome<FileView> outcome =
+          OutcomeMapper.map(
+              attaching.attach(
+                  taken,
+                  sent.replaces(),
+                  attaching.isShared() ? Optional.of(storedText(user, taken)) : Optional.empty()),
+              place -> findAttached(user, target, place, taken.hash()));
+      if (outcome instanceof Outcome.Done<FileView> done
+          && done.result().state() == FileView.State.OPENS
+          && taken.length() <= AttachmentIndexer.MAX_BYTES_ON_UPLOAD) {
+        new AttachmentIndexer(user.partnership(), store, storage).index(done.result().file());
+        return OutcomeMapper.map(outcome, file -> Optional.of(withReadResult(user, file)));
+      }
+      return outcome;
+    } finally {
+      removeUnlessAttached(user, taken.id());
+    }
+  }
+
+  private FileView withReadResult(TenantUser user, FileView file) {
+    return store
+            .inTransactionWithRetry(
+                tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()))
+            .filter(FileRow::unreadable)
+            .isPresent()
+        ? file.asUnreadable()
+        : file;
+  }
+
+  /**
+   * Deletes the upload if no entry refers to it, because the request was a duplicate, was refused
+   * or failed.
+   */
+  private void removeUnlessAttached(TenantUser user, String id) {
+    store
+        .inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).find(user.partnership(), id))
+        .filter(row -> row.place().isEmpty())
+        .ifPresent(new FileRemover(user.partnership(), store, storage)::remove);
+  }
+
+  /** Finds the file that was just attached, or attached earlier under the same idempotency key. */
+  private Optional<FileView> findAttached(
+      TenantUser user, AttachmentTarget target, Optional<Long> place, String hash) {
+    return list(user, target)
+        .flatMap(
+            all ->
+                place.isPresent()
+                    ? all.at(place.get())
+                    : all.files().stream().filter(file -> file.hash().equals(hash)).findFirst());
+  }
+
+  /**
+   * Lists the files of a case or meeting that the user may see, and logs the access. Empty if they
+   * have no access.
+   */
+  public Optional<FilesView> list(TenantUser user, AttachmentTarget target) {
+    return target instanceof AttachmentTarget.AtMeeting meeting
+        ? queries.find(user, ReadKind.MEETING, request -> atMeeting(request, meeting))
+        : queries.ofCase(
+            user,
+            ReadKind.CASE,
+            target.subject(),
+            (request, opened) -> Optional.of(inCase(request, opened)));
+  }
+
+  private FilesView inCase(RequestContext request, RequestContext.OpenedCase opened) {
+    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    List<FileView> files = files(request, opened.row().id(), view.history());
+    Map<AttachmentTarget, Boolean> allowed = new HashMap<>();
+    Predicate<AttachmentTarget> mayAttach =
+        target -> allowed.computeIfAbsent(target, key -> mayAttach(request, key));
+    String reference = opened.row().reference();
+    return new FilesView(
+        request.caller(),
+        Optional.of(view),
+        Optional.empty(),
+        files,
+        storage.largest(),
+        mayAttach.test(new AttachmentTarget.InCase(reference)),
+        places(
+            files,
+            file ->
+                mayAttach.test(new AttachmentTarget.InCase(reference, file.of(), file.agency()))));
+  }
+
+  /** Asks the same validation that an upload goes through, so that no offer is refused. */
+  private boolean mayAttach(RequestContext request, AttachmentTarget target) {
+    return new AttachFileHandler(
+            runner, queries, request.caller().who(), target, CommandOptions.now())
+        .isAllowed(request, Optional.empty());
+  }
+
+  private static Set<Long> places(List<FileView> files, Predicate<FileView> wanted) {
+    return files.stream()
+        .filter(wanted)
+        .map(FileView::place)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  private Optional<FilesView> papers(RequestContext request, AttachmentTarget.AtMeeting at) {
+    return new ItemPapers(request, at.body(), at.meeting(), at.item().orElseThrow())
+        .entries()
+        .map(
+            entries -> {
+              List<FileView> papers = files(request, Ids.ofBody(at.body()), entries);
+              boolean mayAttach = mayAttach(request, at);
+              return new FilesView(
+                  request.caller(),
+                  Optional.empty(),
+                  new MeetingViewLoader(request).of(at.body(), at.meeting()),
+                  papers,
+                  storage.largest(),
+                  mayAttach,
+                  places(papers, file -> mayAttach));
+            });
+  }
+
+  private Optional<FilesView> atMeeting(
+      RequestContext request, AttachmentTarget.AtMeeting atMeeting) {
+    if (atMeeting.item().isPresent()) {
+      return papers(request, atMeeting);
+    }
+    MeetingFiles files = new MeetingFiles(request);
+    return files
+        .open(atMeeting.body(), atMeeting.meeting())
+        .map(
+            view -> {
+              view.cases()
+                  .keySet()
+                  .forEach(
+                      id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id));
+              List<FileView> attached =
+                  files(
+                      request,
+                      Ids.ofBody(atMeeting.body()),
+                      files.entries(atMeeting.body(), atMeeting.meeting()));
+              boolean mayAttach = mayAttach(request, atMeeting);
+              return new FilesView(
+                  request.caller(),
+                  Optional.empty(),
+                  Optional.of(view),
+                  attached,
+                  storage.largest(),
+                  mayAttach,
+                  places(attached, file -> mayAttach));
+            });
+  }
+
+  /**
+   * Returns the files attached by the given entries.
+   *
+   * @param journal the entries, filtered to what the user may see
+   */
+  public static List<FileView> files(
+      RequestContext request, String subject, List<JournalEntry> journal) {
+    Map<String, FileRow> rows =
+        request.tx().repository(FileRepository.class).of(request.partnership(), subject).stream()
+            .collect(Collectors.toMap(FileRow::id, Function.identity()));
+    Map<String, String> names = request.data().names();
+    return FileView.in(journal, rows, person -> names.getOrDefault(person, person));
+  }
+
+  /**
+   * Opens a file, which may be an earlier version, and logs the access. Empty if there is no such
+   * file that the caller may open.
+   */
+  public Optional<OpenedFile> open(TenantUser user, AttachmentTarget target, String id) {
+    return list(user, target)
+        .flatMap(all -> all.find(id))
+        .filter(file -> file.state() == FileView.State.OPENS)
+        .flatMap(file -> opened(user, target, file));
+  }
+
+  /** Opens a file for which another service has checked and logged the user's access. */
+  public Optional<OpenedFile> openChecked(TenantUser user, FileView file) {
+    return store
+        .inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()))
+        .filter(row -> row.key().isPresent() && file.state() == FileView.State.OPENS)
+        .map(row -> opened(user, file, row));
+  }
+
+  private Optional<OpenedFile> opened(TenantUser user, AttachmentTarget target, FileView file) {
+    Optional<FileRow> row =
+        store.inTransactionWithRetry(
+            tx -> tx.repository(FileRepository.class).find(user.partnership(), file.id()));
+    FileView named =
+        target instanceof AttachmentTarget.InCase
+            ? queries
+                .<FileView>ofCase(
+                    user,
+                    ReadKind.FILE,
+                    target.subject(),
+                    (request, opened) -> Optional.of(markedIfDraft(file, opened)),
+                    (request, caseRow, shown) ->
+                        request.accessLog().logFile(request.caller(), shown.place(), caseRow.id()))
+                .orElse(file)
+            : file;
+    return row.flatMap(fileRow -> fileRow.key().map(key -> opened(user, named, fileRow)));
+  }
+
+  /**
+   * The mark goes in the name of the download, because changing the content would change its hash.
+   */
+  private static FileView markedIfDraft(FileView file, RequestContext.OpenedCase opened) {
+    return file.of()
+        .flatMap(key -> opened.assessment().review(key.review()))
+        .map(review -> ReviewDocuments.of(review, opened.journal().entries()))
+        .flatMap(
+            documents ->
+                documents.versions().stream()
+                    .filter(version -> version.place() == file.place())
+                    .filter(
+                        version ->
+                            documents.isDraft(
+                                version,
+                                opened
+                                    .caseFile()
+                                    .frameworks()
+                                    .version(documents.review().version())
+                                    .orElseThrow()))
+                    .findFirst())
+        .map(version -> file.named("UNPUBLISHED DRAFT v" + version.number() + " - " + file.name()))
+        .orElse(file);
+  }
+
+  private OpenedFile opened(TenantUser user, FileView file, FileRow row) {
+    try {
+      PartnershipId partnership = user.partnership();
+      FileCipher cipher =
+          FileCipher.of(row.id(), row.key().orElseThrow(), storage.keys().of(partnership));
+      return new OpenedFile(file, new EncryptedFile(partnership, row, cipher, chunkStore(row)));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("Cannot decrypt a file with the key in candour.files.key", e);
+    }
+  }
+
+  private ChunkStore chunkStore(FileRow row) {
+    return row.outside()
+        ? storage
+            .outside()
+            .orElseThrow(
+                () ->
+                    new IllegalStateException("The external store for this file is not configured"))
+        : new DatabaseChunkStore(store);
+  }
+
+  /**
+   * Irreversibly erases a file with its name and hash. The journal still shows that a file was
+   * attached.
+   *
+   * @param place the sequence number of the entry that attached it
+   */
+  public Outcome<FilesView> erase(
+      TenantUser user, AttachmentTarget target, long place, String reason, CommandOptions options) {
+    ErasureCommand.Erase erase =
+        new ErasureCommand.Erase(
+            List.of(new ErasureCommand.Erase.Answer(place, AttachedFile.NAME)), reason);
+    Outcome<?> outcome =
+        target instanceof AttachmentTarget.AtMeeting atMeeting
+            ? new MeetingService(runner, queries)
+                .execute(user, atMeeting.body(), atMeeting.meeting(), erase, options)
+            : new CaseService(runner, queries).execute(user, target.subject(), erase, options);
+    return OutcomeMapper.map(outcome, done -> list(user, target));
+  }
+
+  private String storedText(TenantUser user, UploadReceiver.ReceivedFile file) {
+    return new StoredFileService(store, storage)
+        .inspect(user.partnership(), file.id(), file.type(), file.length()).blocks().stream()
+            .map(TextBlock::text)
+            .collect(Collectors.joining("\n"));
+  }
+}

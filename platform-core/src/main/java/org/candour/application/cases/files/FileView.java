@@ -1,0 +1,161 @@
+package org.candour.application.cases.files;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.application.common.store.files.FileRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.FileEvent.FileAttached;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * A file as shown to a user who may open it.
+ *
+ * @param place the sequence number of the entry that attached it
+ * @param of the step it belongs to; empty for the case or meeting as a whole
+ * @param name the file name; empty once erased
+ * @param hash the SHA-256 in hex; empty once erased
+ * @param by the name of the user who attached it
+ * @param unreadable whether the service could not read its text; it can still be downloaded
+ * @param earlier the previous versions, newest first
+ */
+public record FileView(
+    long place,
+    AttachedFile file,
+    Optional<ReviewStepKey> of,
+    Optional<String> agency,
+    String name,
+    String hash,
+    String by,
+    Instant attached,
+    State state,
+    boolean unreadable,
+    List<FileView> earlier) {
+
+  /** Whether the file can be opened. */
+  public enum State {
+    OPENS,
+    /** Awaiting a virus scan. */
+    BEING_CHECKED,
+    /** A virus scan after the upload found harmful content. */
+    HARMFUL,
+    ERASED
+  }
+
+  public String id() {
+    return file.id();
+  }
+
+  FileView named(String other) {
+    return new FileView(
+        place, file, of, agency, other, hash, by, attached, state, unreadable, earlier);
+  }
+
+  FileView asUnreadable() {
+    return new FileView(place, file, of, agency, name, hash, by, attached, state, true, earlier);
+  }
+
+  /** Returns the formatted size. */
+  public String size() {
+    return FileSize.format(file.length());
+  }
+
+  /**
+   * Returns the files attached by the given entries that are still valid, newest first, each with
+   * its previous versions. Withheld files are omitted entirely.
+   *
+   * @param rows the storage rows, by file id
+   */
+  static List<FileView> in(
+      List<JournalEntry> journal, Map<String, FileRow> rows, Function<String, String> names) {
+    Map<Long, KnownEntry> validEntries =
+        KnownEntry.upTo(Instant.MAX, journal).stream()
+            .filter(known -> known.isActive() && known.what().attachedFile().isPresent())
+            .filter(known -> known.what().answers().containsKey(AttachedFile.NAME))
+            .collect(Collectors.toMap(KnownEntry::place, known -> known));
+    Set<Long> replaced = new HashSet<>();
+    validEntries.values().forEach(k -> file(k).replaces().ifPresent(replaced::add));
+    return validEntries.values().stream()
+        .filter(known -> !replaced.contains(known.place()))
+        .sorted((a, b) -> Long.compare(b.place(), a.place()))
+        .map(known -> of(known, rows, names, earlier(known, validEntries, rows, names)))
+        .toList();
+  }
+
+  private static AttachedFile file(KnownEntry known) {
+    return known.what().attachedFile().orElseThrow();
+  }
+
+  private static List<FileView> earlier(
+      KnownEntry newest,
+      Map<Long, KnownEntry> standing,
+      Map<String, FileRow> rows,
+      Function<String, String> names) {
+    List<FileView> earlier = new ArrayList<>();
+    Optional<KnownEntry> before = before(newest, standing);
+    while (before.isPresent()) {
+      earlier.add(of(before.get(), rows, names, List.of()));
+      before = before(before.get(), standing);
+    }
+    return earlier;
+  }
+
+  /**
+   * Returns the previous version. Only earlier entries count, so following the chain terminates.
+   */
+  private static Optional<KnownEntry> before(KnownEntry known, Map<Long, KnownEntry> standing) {
+    return file(known)
+        .replaces()
+        .filter(place -> place < known.place())
+        .flatMap(place -> Optional.ofNullable(standing.get(place)));
+  }
+
+  private static FileView of(
+      KnownEntry known,
+      Map<String, FileRow> rows,
+      Function<String, String> names,
+      List<FileView> earlier) {
+    Optional<FileRow> row = Optional.ofNullable(rows.get(file(known).id()));
+    Optional<FileAttached> inCase =
+        known.what() instanceof FileAttached fileAttached
+            ? Optional.of(fileAttached)
+            : Optional.empty();
+    return new FileView(
+        known.place(),
+        file(known),
+        inCase.flatMap(FileAttached::of),
+        inCase.flatMap(FileAttached::agency),
+        text(known, AttachedFile.NAME),
+        text(known, AttachedFile.HASH),
+        names.apply(known.entry().metadata().by().person().value()),
+        known.entry().metadata().recorded(),
+        state(row),
+        row.filter(FileRow::unreadable).isPresent(),
+        earlier);
+  }
+
+  private static String text(KnownEntry known, String answer) {
+    Value value = known.what().answers().get(answer);
+    return value != null && value.open() instanceof Value.Text text ? text.text() : "";
+  }
+
+  private static State state(Optional<FileRow> row) {
+    if (row.flatMap(FileRow::key).isEmpty()) {
+      return State.ERASED;
+    }
+    return switch (row.get().scan()) {
+      case NONE, CLEAN -> State.OPENS;
+      case WAITS -> State.BEING_CHECKED;
+      case HARMFUL -> State.HARMFUL;
+    };
+  }
+}

@@ -1,0 +1,75 @@
+package org.candour.application.cases.letters;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+
+/**
+ * A possible recipient of a letter about a review.
+ *
+ * @param agency the agency id; empty for the national Panel
+ * @param name the display name
+ */
+public record Addressee(LetterKind kind, ReviewStatus review, String agency, String name) {
+  private static final Pattern PANEL =
+      Pattern.compile("(?i).*\\b(national|safeguarding practice)\\b.*\\bpanel\\b.*");
+
+  /** Returns the letter's name, which differs for each recipient. */
+  public String title() {
+    return switch (kind) {
+      case NATIONAL ->
+          (review.type().report().isPresent() ? "Covering letter to the " : "Letter to the ")
+              + name;
+      case REFERRER -> "Reply to the referral from " + name;
+      case AGENCY -> "Letter to " + name;
+    };
+  }
+
+  /** Returns all possible recipients, newest review first. */
+  public static List<Addressee> all(CaseView view) {
+    List<ReviewStatus> reviews = view.assessment().reviews();
+    return Stream.iterate(reviews.size() - 1, at -> at >= 0, at -> at - 1)
+        .map(reviews::get)
+        .filter(review -> view.reads(review.review()) && !review.type().isMatter())
+        .flatMap(review -> of(view, review))
+        .toList();
+  }
+
+  private static Stream<Addressee> of(CaseView view, ReviewStatus review) {
+    Set<String> agencies = new TreeSet<>(Set.of(review.agency()));
+    review.steps().forEach(step -> agencies.addAll(step.agencies()));
+    return Stream.of(
+            panel(review)
+                .map(name -> new Addressee(LetterKind.NATIONAL, review, "", name))
+                .stream(),
+            Stream.of(agency(LetterKind.REFERRER, view, review, review.agency())),
+            agencies.stream().map(id -> agency(LetterKind.AGENCY, view, review, id)))
+        .flatMap(addressees -> addressees);
+  }
+
+  private static Addressee agency(LetterKind kind, CaseView view, ReviewStatus review, String id) {
+    return new Addressee(kind, review, id, view.framework().register().agencyName(id));
+  }
+
+  /**
+   * Returns the policy's name for the national Panel, if this review type is reported to it. The
+   * Panel does not cover adults.
+   */
+  private static Optional<String> panel(ReviewStatus review) {
+    if (review.type().report().isPresent()) {
+      return review.type().report().map(ReportTemplate::recipient);
+    }
+    return review.type().steps().stream()
+        .filter(Step.Obligation.class::isInstance)
+        .flatMap(step -> ((Step.Obligation) step).told().stream())
+        .filter(name -> PANEL.matcher(name).matches())
+        .findFirst();
+  }
+}

@@ -1,0 +1,351 @@
+package org.candour.application.cases.letters;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.application.reviews.reports.Contributions;
+import org.candour.application.reviews.reports.DocumentNames;
+import org.candour.application.reviews.reports.ReviewRecord;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Letterhead;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.reports.ReportStatus;
+
+/**
+ * Builds a letter from the writer's view of the case.
+ *
+ * <p>Only the national Panel gets names and free-text reasons. Other recipients get the case
+ * reference and initials, because anyone might open the letter.
+ */
+record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDate today) {
+
+  private static final String MARKING = "OFFICIAL-SENSITIVE";
+  private static final String WHO_TO_RING = "who to ring";
+  private static final int MAX_NEXT_STEPS = 3;
+
+  GeneratedPaper paper() {
+    List<Passage> body = new ArrayList<>();
+    switch (to.kind()) {
+      case NATIONAL ->
+          report()
+              .ifPresentOrElse(report -> coveringLetter(report, body), () -> outcomeLetter(body));
+      case AGENCY -> agencyLetter(body);
+      case REFERRER -> referrerLetter(body);
+    }
+    to.kind().policyText(view.framework()).map(Passage.Words::new).ifPresent(body::add);
+    body.add(new Passage.Words(contact()));
+    body.add(new Passage.Words("Yours faithfully,"));
+    body.add(new Passage.Words(signature()));
+    String subject = report().map(ReportTemplate::name).orElse(review().type().name());
+    return new GeneratedPaper(
+        subject + ": " + view.reference() + initials(),
+        report().isPresent() && signOff().isEmpty() ? MARKING + " - DRAFT" : MARKING,
+        body,
+        DocumentNames.of(view, review(), to.title()),
+        Optional.of(letterhead),
+        addressBlock());
+  }
+
+  private ReviewStatus review() {
+    return to.review();
+  }
+
+  private ReviewRecord record() {
+    return ReviewRecord.current(view, review());
+  }
+
+  /** Returns the report that this letter covers, if it is a covering letter. */
+  private Optional<ReportTemplate> report() {
+    return review().type().report().filter(report -> to.kind() == LetterKind.NATIONAL);
+  }
+
+  private List<String> addressBlock() {
+    return List.of(
+        to.name() + report().flatMap(ReportTemplate::address).map("\n"::concat).orElse(""),
+        LondonTime.format(today)
+            + report()
+                .flatMap(record()::recipientReference)
+                .map("\nYour reference: "::concat)
+                .orElse("")
+            + "\nOur reference: "
+            + view.reference(),
+        to.kind() == LetterKind.NATIONAL ? "Dear Panel members," : "Dear colleague,");
+  }
+
+  private String initials() {
+    String initials = CaseSubject.of(view.assessment().facts()).initials();
+    return initials.isEmpty() ? "" : " (" + initials + ")";
+  }
+
+  private String contact() {
+    return Optional.ofNullable(view.framework().words().get(WHO_TO_RING))
+        .map(
+            contact ->
+                "If you have any questions, please contact: " + Sentence.withFullStop(contact))
+        .orElse(
+            letterhead.contact().isEmpty()
+                ? "Please contact me if you have any questions."
+                : "If you have any questions, please contact us using the details above.");
+  }
+
+  private Optional<JournalEntry> signOff() {
+    ReportStatus status = ReportStatus.of(review().review(), view.history());
+    return report()
+        .filter(report -> status.state() == ReportStatus.State.SIGNED_OFF)
+        .flatMap(report -> status.response());
+  }
+
+  /**
+   * A covering letter is from the chair who signed the report off; any other is from its writer.
+   */
+  private String signature() {
+    return signOff()
+            .map(entry -> entry.metadata().by())
+            .map(
+                chair ->
+                    view.names().getOrDefault(chair.person().value(), chair.person().value())
+                        + "\n"
+                        + chair.capacity())
+            .orElseGet(
+                () ->
+                    view.caller().name()
+                        + "\n"
+                        + view.caller().capacities().stream().findFirst().orElse(""))
+        + "\nOn behalf of "
+        + letterhead.organisation();
+  }
+
+  /** Adds two sentences. The contact details, which end every letter, are the third. */
+  private void coveringLetter(ReportTemplate report, List<Passage> body) {
+    String outcome =
+        finalDecision().map(LetterBuilder::outcome).orElse("The decision is not final yet.");
+    body.add(
+        new Passage.Words(
+            "I enclose our "
+                + report.nameInSentence()
+                + " on this case, which was referred to us on "
+                + referralDate()
+                + ". "
+                + outcome));
+  }
+
+  /** Without a report, the letter itself gives the national Panel the answers to the decision. */
+  private void outcomeLetter(List<Passage> body) {
+    String subject = CaseSubject.of(view.assessment().facts()).words();
+    body.add(
+        new Passage.Words(
+            "I am writing about "
+                + (subject.isEmpty() ? "this case" : "the case of " + subject)
+                + ", which was referred to us on "
+                + referralDate()
+                + "."));
+    List<String> dates = keyDates();
+    if (!dates.isEmpty()) {
+      body.add(new Passage.Points(dates));
+    }
+    ReviewRecord record = record();
+    if (decisions().isEmpty()) {
+      body.add(new Passage.Words("No decision has been recorded yet."));
+    }
+    for (StepStatus decision : decisions()) {
+      body.add(new Passage.Heading(decision.step().name()));
+      body.add(new Passage.Words(outcome(decision)));
+      List<List<String>> shortAnswers = new ArrayList<>();
+      for (ReviewRecord.Answer answer : record.answers(decision)) {
+        if (answer.isNarrative()) {
+          body.add(new Passage.Answer(answer.field().label(), answer.text()));
+        } else {
+          shortAnswers.add(List.of(answer.field().label(), answer.text()));
+        }
+      }
+      if (!shortAnswers.isEmpty()) {
+        body.add(
+            new Passage.Table(
+                "Points considered", List.of("Point considered", "Answer"), shortAnswers));
+      }
+    }
+    body.add(new Passage.Heading("Agencies"));
+    body.addAll(
+        Contributions.of(
+                record, step -> step.step() instanceof Step.Decision || !followsDecision(step))
+            .tables());
+  }
+
+  /** Returns the case's key dates, excluding personal ones such as dates of birth. */
+  private List<String> keyDates() {
+    return view.framework().facts().values().stream()
+        .filter(field -> !field.personal())
+        .flatMap(
+            field ->
+                view.assessment().facts().of(field.id()) instanceof Value.Moment moment
+                    ? Stream.of(field.label() + ": " + moment.words())
+                    : Stream.empty())
+        .toList();
+  }
+
+  private void agencyLetter(List<Passage> body) {
+    List<StepStatus> requests =
+        review().steps().stream().filter(this::isOutstandingRequest).toList();
+    boolean decided = finalDecision().isPresent();
+    body.add(
+        new Passage.Words(
+            "I am writing about a case that was referred to us on "
+                + referralDate()
+                + "."
+                + (decided || requests.isEmpty()
+                    ? ""
+                    : " The person or their family may be known to your service.")));
+    finalDecision().ifPresent(decision -> body.add(new Passage.Words(outcome(decision))));
+    List<String> tasks = new ArrayList<>();
+    requests.forEach(
+        step -> tasks.add(step.step().taskName() + dueDate(step.owedBy(Optional.of(to.agency())))));
+    view.assessment().plan().actions().stream()
+        .filter(action -> action.review().equals(review().review()))
+        .filter(action -> action.agency().equals(to.agency()) && action.state().isOpen())
+        .forEach(
+            action ->
+                tasks.add(
+                    "Complete action "
+                        + ActionView.number(action.action())
+                        + " by "
+                        + LondonTime.format(action.by())));
+    if (tasks.isEmpty()) {
+      body.add(
+          new Passage.Words(
+              decided
+                  ? "Thank you for your help. You do not need to do anything further."
+                  : "Thank you for your help so far. We will write again when a decision has been made."));
+      return;
+    }
+    body.add(
+        new Passage.Answer(
+            "What we need from you",
+            "Please sign in to Candour to see who the case is about, and:"));
+    body.add(new Passage.Points(tasks));
+    if (requests.stream().anyMatch(step -> review().type().asksForReturn(step.step()))) {
+      body.add(
+          new Passage.Words(
+              "Please secure your records now. We need a reply even if you do not know the person or their"
+                  + " family. Please do not discuss this request with them."));
+    }
+  }
+
+  /** A request that is only waiting for this letter to be sent counts as outstanding. */
+  private boolean isOutstandingRequest(StepStatus step) {
+    return step.step().owner() instanceof Owner.ByAgency
+        && !step.isDone()
+        && !step.byAgency().containsKey(to.agency())
+        && (step.state() == StepStatus.State.WAITS
+            ? finalDecision().isEmpty() && !followsDecision(step)
+            : step.agencies().isEmpty() || step.agencies().contains(to.agency()));
+  }
+
+  private boolean followsDecision(StepStatus step) {
+    return review().type().steps().stream()
+        .anyMatch(
+            other ->
+                other instanceof Step.Decision
+                    && review().type().precedes(other.id(), step.step().id()));
+  }
+
+  private void referrerLetter(List<Passage> body) {
+    body.add(
+        new Passage.Words(
+            "Thank you for your referral, which we received on " + referralDate() + "."));
+    body.add(
+        new Passage.Words(
+            finalDecision()
+                .map(LetterBuilder::outcome)
+                .orElse("We will write again when a decision has been made.")));
+    List<String> next =
+        review().steps().stream()
+            .filter(step -> deadline(step).isPresent())
+            .sorted(Comparator.comparing(step -> deadline(step).orElseThrow()))
+            .limit(MAX_NEXT_STEPS)
+            .map(step -> nameForReferrer(step.step()) + dueDate(step))
+            .toList();
+    if (!next.isEmpty()) {
+      body.add(new Passage.Answer("What happens next", "The partnership’s next steps are:"));
+      body.add(new Passage.Points(next));
+    }
+  }
+
+  /** An agency's task name is addressed to that agency, and would read as a request. */
+  private static String nameForReferrer(Step step) {
+    return step.owner() instanceof Owner.ByAgency ? step.name() : step.taskName();
+  }
+
+  private String referralDate() {
+    return LondonTime.format(review().opened().day());
+  }
+
+  private static Optional<LocalDate> deadline(StepStatus step) {
+    return step.due().stream()
+        .filter(due -> due.isOpen() && !due.target())
+        .flatMap(due -> due.dueBefore().stream())
+        .min(Comparator.naturalOrder())
+        .map(LondonTime::lastDay);
+  }
+
+  private static String dueDate(StepStatus step) {
+    return deadline(step).map(day -> " by " + LondonTime.format(day)).orElse("");
+  }
+
+  private List<StepStatus> decisions() {
+    return review().steps().stream()
+        .filter(step -> step.step() instanceof Step.Decision)
+        .filter(step -> step.outcomeLabel().isPresent() && step.met().isPresent())
+        .sorted(Comparator.comparing(step -> step.met().orElseThrow().start()))
+        .toList();
+  }
+
+  /**
+   * Returns the last of the decisions that the review's report describes, once none is outstanding.
+   * Without a report, returns the review's outcome or, if its type has no main decision, the latest
+   * decision.
+   */
+  private Optional<StepStatus> finalDecision() {
+    if (review().type().report().isEmpty()
+        && !ReviewOutcome.mainDecisions(review().type()).isEmpty()) {
+      return ReviewOutcome.of(review()).map(ReviewOutcome::decision);
+    }
+    if (review()
+        .type()
+        .report()
+        .filter(report -> !ReportStatus.isDecided(review(), report))
+        .isPresent()) {
+      return Optional.empty();
+    }
+    List<String> reported =
+        review().type().report().map(ReportTemplate::decisions).orElse(List.of());
+    return decisions().stream()
+        .filter(step -> reported.isEmpty() || reported.contains(step.step().id()))
+        .reduce((earlier, later) -> later);
+  }
+
+  private static String outcome(StepStatus decision) {
+    boolean recommends = decision.step() instanceof Step.Decision step && step.recommends();
+    return (recommends ? "The recommendation" : "The decision")
+        + ", made on "
+        + LondonTime.format(decision.met().orElseThrow().day())
+        + ", was “"
+        + decision.outcomeLabel().orElseThrow()
+        + "”.";
+  }
+}

@@ -1,0 +1,72 @@
+package org.candour.application.cases.letters;
+
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Generates letters about a case for the full readers of a review. Letters are not stored, but each
+ * download is written to the access log.
+ */
+public record LetterService(QueryRunner queries) {
+
+  /** Returns the possible recipients. */
+  public Optional<LettersView> of(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) ->
+            ifDeclared(new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+                .map(view -> new LettersView(view, Addressee.all(view))));
+  }
+
+  /**
+   * Generates a letter.
+   *
+   * @param agency the receiving agency; ignored if the kind determines the recipient
+   */
+  public Optional<GeneratedPaper> write(
+      TenantUser user, String reference, String review, LetterKind kind, String agency) {
+    Function<CaseView, Optional<Addressee>> to =
+        view ->
+            Addressee.all(view).stream()
+                .filter(
+                    addressee ->
+                        addressee.kind() == kind && addressee.review().review().equals(review))
+                .filter(addressee -> kind != LetterKind.AGENCY || addressee.agency().equals(agency))
+                .findFirst();
+    return queries.ofCase(
+        user,
+        ReadKind.PAPER,
+        reference,
+        (request, opened) ->
+            ifDeclared(new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+                .flatMap(
+                    view ->
+                        to.apply(view)
+                            .map(
+                                addressee ->
+                                    new LetterBuilder(
+                                            view,
+                                            addressee,
+                                            LetterheadService.printed(request),
+                                            LondonTime.dayOf(request.now()))
+                                        .paper())),
+        (request, row, shown) ->
+            request.accessLog().logPaper(request.caller(), kind.title(), false, row.id()));
+  }
+
+  /** Returns empty while the user still has to make a required declaration. */
+  private static Optional<CaseView> ifDeclared(CaseView view) {
+    return Optional.of(view)
+        .filter(caseView -> caseView.toDeclare().isEmpty() && !caseView.isLimited());
+  }
+}

@@ -1,0 +1,24 @@
+package org.candour.application.cases.returns;
+
+import java.util.Comparator;
+import java.util.List;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.validation.Authority;
+
+/** Finds the other people who represent an agency and have access to the case. */
+record AgencyColleagueFinder(RequestContext request, RequestContext.OpenedCase opened) {
+  List<PersonId> of(String agency) {
+    Authority authority =
+        Authority.at(
+            request.now(), opened.caseFile().frameworks(), opened.caseFile().appointments());
+    return request.data().names().keySet().stream()
+        .map(PersonId::new)
+        .filter(person -> !person.equals(request.caller().who().person()))
+        .filter(person -> authority.represents(person, agency) && !authority.isBusinessUnit(person))
+        .filter(person -> Engine.checkAccess(opened.caseFile(), opened.assessment(), person).open())
+        .sorted(Comparator.comparing(PersonId::value))
+        .toList();
+  }
+}

@@ -1,0 +1,323 @@
+package org.candour.application.cases.returns;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewContact;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.FieldPrefix;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.people.ContactEnroller;
+import org.candour.application.people.EnrolledContact;
+import org.candour.application.people.organisations.OrganisationService;
+import org.candour.application.people.organisations.OrganisationWriter;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AgencyEvent;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AccessRecord;
+import org.candour.engine.validation.Authority;
+
+/** Requests or chases returns within one transaction, so that a refusal leaves nothing behind. */
+final class ReturnRequestHandler {
+  private final ReturnRequestCommand command;
+  private final String reference;
+  private final List<EnrolledContact> enrolled = new ArrayList<>();
+  private CommandContext context;
+
+  ReturnRequestHandler(CommandContext context, String reference, ReturnRequestCommand command) {
+    this.context = context;
+    this.reference = reference;
+    this.command = command;
+  }
+
+  RequestReceipt execute() {
+    open();
+    if (!context.caller().inBusinessUnit()) {
+      throw refused(Reason.authority("Only the business unit can request or chase returns."));
+    }
+    return command instanceof ReturnRequestCommand.RequestReturns request
+        ? request(request)
+        : chase((ReturnRequestCommand.ChaseReturns) command);
+  }
+
+  private RequestReceipt request(ReturnRequestCommand.RequestReturns request) {
+    Set<String> alreadyAsked = step().agencies();
+    Set<String> outstandingBefore = outstanding();
+    Optional<StepStatus> requestStep = review().openRequestFor(command.step());
+    Set<String> agencies = new TreeSet<>(request.agencies());
+    requireListed(
+        agencies,
+        Stream.concat(
+            request.contacts().keySet().stream(), request.newContacts().keySet().stream()),
+        alreadyAsked);
+    agencies.addAll(addOrganisations(request.organisations()));
+    enrolContacts();
+
+    Set<String> fresh = new TreeSet<>(agencies);
+    fresh.removeAll(alreadyAsked);
+    boolean amends =
+        request.message().isPresent()
+            || request.dueBy().isPresent()
+            || !request.deadlines().isEmpty();
+    if (fresh.isEmpty() && (alreadyAsked.isEmpty() || (requestStep.isEmpty() && !amends))) {
+      throw refused(
+          Reason.integrity("agencies", "Select at least one agency that has not been asked."));
+    }
+    List<JournalEvent> events = new ArrayList<>();
+    if (!fresh.isEmpty()) {
+      events.add(new AgencyEvent.AgenciesNamed(command.review(), fresh));
+    }
+    events.addAll(contactEvents(request.contacts()));
+    append(events, Optional.empty(), EntryBasis.ACT);
+    if (requestStep.isPresent()) {
+      complete(requestStep.get(), request.answers());
+    } else if (!request.answers().isEmpty()) {
+      throw refused(
+          Reason.input("answers", "This request completes no step, so it takes no answers."));
+    }
+    amend(request, agencies.isEmpty() ? owing() : agencies);
+
+    Set<String> notified = new TreeSet<>(outstanding());
+    notified.removeAll(outstandingBefore);
+    notified.addAll(fresh);
+    return receipt(notified);
+  }
+
+  /** A contact for an agency that is not asked would be added to no purpose. */
+  private static void requireListed(
+      Set<String> agencies, Stream<String> withContacts, Set<String> alreadyAsked) {
+    withContacts
+        .filter(agency -> !agencies.contains(agency) && !alreadyAsked.contains(agency))
+        .findFirst()
+        .ifPresent(
+            agency -> {
+              throw refused(
+                  Reason.input(
+                      "agencies", "Select each agency that you have given a contact for."));
+            });
+  }
+
+  private List<String> addOrganisations(List<ReturnRequestCommand.NewOrganisation> organisations) {
+    List<String> ids = new ArrayList<>();
+    for (ReturnRequestCommand.NewOrganisation organisation : organisations) {
+      String prefix = ReturnRequestService.organisationField(ids.size());
+      String id =
+          FieldPrefix.apply(
+              prefix, () -> new OrganisationWriter(plain()).add(organisation.details()));
+      ids.add(id);
+      context = context.reloaded();
+      organisation
+          .contact()
+          .ifPresent(contact -> enrol(id, contact, prefix + OrganisationService.CONTACT));
+    }
+    return ids;
+  }
+
+  private void enrolContacts() {
+    new TreeMap<>(command.newContacts())
+        .forEach(
+            (agency, contact) -> enrol(agency, contact, ReturnRequestService.contactField(agency)));
+    if (!enrolled.isEmpty()) {
+      context = context.reloaded();
+    }
+  }
+
+  private void enrol(String agency, NewContact contact, String fieldPrefix) {
+    enrolled.add(
+        new ContactEnroller(plain(), !command.mailServer()).enrol(agency, contact, fieldPrefix));
+  }
+
+  /** Sets each agency's contact for the case. An invitee cannot be named until they accept. */
+  private List<JournalEvent> contactEvents(Map<String, PersonId> selected) {
+    Map<String, PersonId> contacts = new TreeMap<>(selected);
+    enrolled.stream()
+        .filter(contact -> !contact.invited())
+        .forEach(contact -> contacts.put(contact.agency(), contact.person()));
+    AccessRecord access = Engine.access(open().caseFile());
+    List<JournalEvent> events = new ArrayList<>();
+    contacts.forEach(
+        (agency, person) -> {
+          context.requireKnownPerson(person);
+          if (!access.representativesOf(agency).contact().equals(Optional.of(person))) {
+            events.add(new AccessEvent.TakesPart(agency, person, true));
+          }
+        });
+    return events;
+  }
+
+  /** A colleague of the step's owner in the business unit completes it as a report. */
+  private void complete(StepStatus requestStep, Map<String, Value> answers) {
+    RequestContext.OpenedCase opened = open();
+    Authority authority =
+        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    Framework version = context.data().history().version(review().version()).orElseThrow();
+    boolean owns =
+        requestStep
+            .step()
+            .owner()
+            .isHeldBy(
+                context.person(),
+                authority.day(),
+                authority.seats(version, opened.assessment().facts()));
+    append(
+        List.of(
+            new ProgressEvent.StepDone(
+                command.review(),
+                requestStep.step().id(),
+                Optional.empty(),
+                Optional.empty(),
+                answers)),
+        context.terms().why(),
+        owns ? EntryBasis.ACT : EntryBasis.REPORT);
+  }
+
+  private void amend(ReturnRequestCommand.RequestReturns request, Set<String> agencies) {
+    List<JournalEvent> shared = new ArrayList<>();
+    if (request.message().isPresent() || request.dueBy().isPresent()) {
+      shared.add(
+          asked(
+              agencies,
+              request.dueBy(),
+              request
+                  .message()
+                  .<Map<String, Value>>map(
+                      text -> Map.of(AgencyEvent.AgenciesAsked.WORDS, new Value.Text(text)))
+                  .orElse(Map.of())));
+    }
+    append(shared, Optional.empty(), EntryBasis.ACT);
+    List<JournalEvent> individual = new ArrayList<>();
+    new TreeMap<>(request.deadlines())
+        .forEach(
+            (agency, day) -> individual.add(asked(Set.of(agency), Optional.of(day), Map.of())));
+    append(individual, context.terms().why(), EntryBasis.ACT);
+  }
+
+  private JournalEvent asked(
+      Set<String> agencies, Optional<LocalDate> day, Map<String, Value> answers) {
+    return new AgencyEvent.AgenciesAsked(
+        command.review(), command.step(), agencies, day, false, answers);
+  }
+
+  private RequestReceipt chase(ReturnRequestCommand.ChaseReturns chase) {
+    step();
+    if (chase.agencies().isEmpty() || !outstanding().containsAll(chase.agencies())) {
+      throw refused(Reason.integrity("agencies", "Select an agency whose return is outstanding."));
+    }
+    requireListed(chase.agencies(), chase.newContacts().keySet().stream(), Set.of());
+    enrolContacts();
+    append(contactEvents(Map.of()), Optional.empty(), EntryBasis.ACT);
+    RequestReceipt receipt = receipt(chase.agencies());
+    Set<String> chased =
+        receipt.deliveries().stream()
+            .filter(delivery -> delivery.reached() || !receipt.emailsSent())
+            .map(RequestReceipt.Delivery::agency)
+            .collect(Collectors.toSet());
+    if (chased.isEmpty()) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              receipt.deliveries().stream().map(ReturnRequestHandler::noAddress).toList()));
+    }
+    append(
+        List.of(
+            new AgencyEvent.AgenciesAsked(
+                command.review(), command.step(), chased, Optional.empty(), true, Map.of())),
+        Optional.empty(),
+        EntryBasis.ACT);
+    return receipt;
+  }
+
+  private static Reason noAddress(RequestReceipt.Delivery delivery) {
+    return Reason.integrity(
+        ReturnRequestService.contactField(delivery.agency()) + "address",
+        "Enter a contact’s email address for " + delivery.name() + ". No reminder has been sent.");
+  }
+
+  private RequestReceipt receipt(Set<String> agencies) {
+    return new RequestReceiptBuilder(plain(), open().row(), command, enrolled).build(agencies);
+  }
+
+  private void append(List<JournalEvent> events, Optional<String> why, EntryBasis basis) {
+    if (!events.isEmpty()) {
+      RequestContext.OpenedCase opened = open();
+      CommandOptions options =
+          new CommandOptions(
+              basis,
+              Optional.of(new AtInstant(context.now())),
+              why,
+              Optional.empty(),
+              Optional.empty(),
+              context.terms().strictness(),
+              context.terms().matchReason());
+      new CaseCommandHandler(new CommandContext(context.request(), options))
+          .append(opened.row(), opened.journal(), events);
+    }
+  }
+
+  /** Returns the context without the reason, which concerns the case and must stay in it. */
+  private CommandContext plain() {
+    return new CommandContext(context.request(), context.terms().forFollowUp());
+  }
+
+  private RequestContext.OpenedCase open() {
+    return new CaseCommandHandler(context).find(reference);
+  }
+
+  private ReviewStatus review() {
+    return open()
+        .assessment()
+        .review(command.review())
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("review")));
+  }
+
+  private StepStatus step() {
+    StepStatus step =
+        review()
+            .step(command.step())
+            .filter(found -> found.step().owner() instanceof Owner.ByAgency)
+            .orElseThrow(
+                () -> refused(Reason.input("step", "Select a step that agencies answer.")));
+    if (step.state() == StepStatus.State.NOT_ASKED) {
+      throw refused(Reason.integrity("step", "These returns are not needed in this case."));
+    }
+    return step;
+  }
+
+  private Set<String> outstanding() {
+    return RequestReceiptBuilder.outstanding(open().assessment(), command).keySet();
+  }
+
+  /** Returns the agencies that have not answered, even if the step is not open yet. */
+  private Set<String> owing() {
+    StepStatus step = step();
+    Set<String> agencies = new TreeSet<>(step.agencies());
+    agencies.removeAll(step.byAgency().keySet());
+    return agencies;
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+}

@@ -1,0 +1,153 @@
+package org.candour.application.cases.returns;
+
+import static java.util.Comparator.naturalOrder;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.TableImport;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.returns.DraftReturnRepository;
+import org.candour.application.common.store.returns.ReturnApprovalRow;
+import org.candour.application.messaging.mail.OutboxRepository;
+import org.candour.application.messaging.mail.OutboxRow;
+
+/**
+ * Reads and writes agency returns. Until it is submitted, a return is visible only to people at
+ * that agency.
+ */
+public record ReturnService(CommandRunner runner, QueryRunner queries) {
+
+  /** Returns a return for a user at its agency, and records the read in the case's access log. */
+  public Optional<ReturnView> view(TenantUser user, ReturnLocator locator) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        locator.reference(),
+        (request, opened) -> new ReturnViewBuilder(request, opened).of(locator));
+  }
+
+  /** Starts an import into the chronology of a return. Empty if the return has none. */
+  public Optional<TableImport> chronologyImporter(TenantUser user, ReturnView view) {
+    return ChronologyImport.of(this, user, view);
+  }
+
+  /** Returns the agency that the caller represents in a step, or empty if there is none. */
+  public Optional<String> agency(TenantUser user, String reference, String review, String step) {
+    return queries
+        .read(
+            user,
+            request ->
+                request
+                    .open(reference)
+                    .flatMap(
+                        opened ->
+                            new ReturnViewBuilder(request, opened).agency(reference, review, step)))
+        .flatMap(agency -> agency);
+  }
+
+  /**
+   * Returns when each of the case's agency requests was last emailed, keyed by request code. The
+   * business unit uses it to see what has not been sent; it is empty for other callers.
+   */
+  public Map<String, Instant> lastEmailed(TenantUser user, String reference) {
+    return queries
+        .read(
+            user,
+            request ->
+                request
+                    .open(reference)
+                    .filter(opened -> request.caller().inBusinessUnit())
+                    .map(opened -> lastEmailed(request, opened.row().id()))
+                    .orElse(Map.of()))
+        .orElse(Map.of());
+  }
+
+  private static Map<String, Instant> lastEmailed(RequestContext request, String caseId) {
+    return request
+        .tx()
+        .repository(OutboxRepository.class)
+        .sent(request.partnership(), caseId)
+        .stream()
+        .collect(
+            Collectors.toMap(
+                OutboxRow::about, OutboxRow::queuedAt, BinaryOperator.maxBy(naturalOrder())));
+  }
+
+  /**
+   * Lists the returns awaiting the caller's approval, and those the caller wrote and passed on for
+   * approval.
+   */
+  public List<PendingReturnApproval> pendingApprovals(TenantUser user) {
+    return queries.read(user, ReturnService::pendingApprovals).orElse(List.of());
+  }
+
+  /** The same, within a request. */
+  public static List<PendingReturnApproval> pendingApprovals(RequestContext request) {
+    return request
+        .tx()
+        .repository(DraftReturnRepository.class)
+        .approvalsInvolving(request.partnership(), request.person())
+        .stream()
+        .flatMap(row -> waiting(request, row).stream())
+        .toList();
+  }
+
+  private static Optional<PendingReturnApproval> waiting(
+      RequestContext request, ReturnApprovalRow row) {
+    boolean manager = row.manager().equals(request.caller().who().person());
+    boolean back = row.handedBack().isPresent();
+    if (manager && back) {
+      return Optional.empty();
+    }
+    Map<String, String> names = request.data().names();
+    String other = row.manager().value();
+    return request
+        .tx()
+        .cases()
+        .byId(request.partnership(), row.of().subject())
+        .map(
+            caseRow ->
+                new PendingReturnApproval(
+                    new ReturnLocator(
+                        caseRow.reference(), row.of().review(), row.of().step(), row.of().agency()),
+                    caseRow.reference()
+                        + (manager
+                            ? ": approve a return"
+                            : back
+                                ? ": your return needs changes"
+                                : ": your return is waiting for approval by "
+                                    + names.getOrDefault(other, other)),
+                    manager || back));
+  }
+
+  /** Saves, submits or withdraws a return. */
+  public Outcome<ReturnLocator> execute(
+      TenantUser user, String reference, ReturnCommand command, CommandOptions options) {
+    ReturnLocator locator = at(reference, command);
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(reference),
+        context -> {
+          ReturnCommandHandler.of(context, locator).execute(command);
+          return new CommandRunner.Written<>(locator, reference);
+        },
+        where -> new Outcome.Done<>(locator));
+  }
+
+  private static ReturnLocator at(String reference, ReturnCommand command) {
+    return new ReturnLocator(reference, command.review(), command.step(), command.agency());
+  }
+}

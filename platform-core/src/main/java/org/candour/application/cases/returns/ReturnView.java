@@ -1,0 +1,178 @@
+package org.candour.application.cases.returns;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.access.ReturnReaders;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * A return as shown to people at its agency.
+ *
+ * @param status the status of the step, limited to what this agency owes
+ * @param asks the questions that apply in this case
+ * @param words the business unit's accompanying message
+ * @param saved the draft answers, not yet submitted
+ * @param sent the submission, unless it has been withdrawn
+ * @param word the approval request, if there is one
+ * @param colleagues the possible approvers; empty if no approval is required
+ * @param chosen the id of the response selected in the draft
+ */
+public record ReturnView(
+    CaseView inCase,
+    ReturnLocator at,
+    String agencyName,
+    StepStatus status,
+    List<PathwayQuestion> asks,
+    Optional<String> words,
+    List<Saved> saved,
+    Optional<Sent> sent,
+    Optional<Approval> word,
+    List<Colleague> colleagues,
+    Optional<String> chosen) {
+  /** The key under which the selected response is saved with a draft. No question has this id. */
+  public static final String CHOSEN = "@answer";
+
+  public ReturnView {
+    colleagues = List.copyOf(colleagues);
+    asks = List.copyOf(asks);
+    saved = List.copyOf(saved);
+  }
+
+  /** A possible approver. */
+  public record Colleague(PersonId person, String name) {}
+
+  /**
+   * A request for approval by a manager at the agency.
+   *
+   * @param theirs whether the viewer is the approver
+   * @param answer the response that the agency proposes to give
+   * @param handedBack the manager's reason for handing it back; empty while approval is pending
+   */
+  public record Approval(
+      String writer,
+      String manager,
+      Instant at,
+      boolean theirs,
+      Optional<String> answer,
+      Optional<String> handedBack) {}
+
+  /**
+   * A saved draft answer.
+   *
+   * @param by the user who last changed it
+   * @param number its version number, incremented on each save
+   */
+  public record Saved(String field, Value value, String by, Instant at, int number) {
+    /** Returns whether the answer has a value, as opposed to having been cleared. */
+    public boolean says() {
+      return !(value instanceof Value.Text text && text.text().isBlank());
+    }
+  }
+
+  /**
+   * A submitted return.
+   *
+   * @param place the sequence number of its entry
+   * @param answer the agency's response, as text
+   * @param read when the deciding body first read it; while empty, the return can still be
+   *     withdrawn
+   */
+  public record Sent(
+      long place, String by, EventTime when, String answer, Optional<Instant> read) {}
+
+  /** Who will be able to read it once it is sent. */
+  public List<String> readers() {
+    return inCase
+        .assessment()
+        .review(at.review())
+        .map(
+            review ->
+                ReturnReaders.of(
+                    inCase.frameworks().version(review.version()).orElse(inCase.framework()),
+                    review.type(),
+                    at.step()))
+        .orElse(List.of());
+  }
+
+  /** Returns the obligation that this return fulfils. */
+  public Step.Obligation duty() {
+    return (Step.Obligation) status.step();
+  }
+
+  /** Returns whether this is a return, as opposed to another task that each agency completes. */
+  public boolean isReturn() {
+    return inCase
+        .assessment()
+        .review(at.review())
+        .map(review -> review.type().asksForReturn(duty()))
+        .orElse(true);
+  }
+
+  /** Returns the responses that are not ruled out by a fact that the viewer may read. */
+  public List<Option> possibleResponses() {
+    return duty().answers().stream().filter(option -> !isRuledOut(option.id())).toList();
+  }
+
+  /** Returns the questions to put: those of a possible response whose answer is not yet known. */
+  public List<PathwayQuestion> questions() {
+    return asks.stream()
+        .filter(
+            ask -> ask.onlyFor().isEmpty() || !ask.onlyFor().stream().allMatch(this::isRuledOut))
+        .filter(ask -> !knownAnswers().containsKey(ask.field().id()))
+        .toList();
+  }
+
+  /**
+   * Returns the answers that the case's facts already give. A return that needs approval is
+   * approved as written, so it takes none.
+   */
+  public Map<String, Value> knownAnswers() {
+    return asks.stream()
+        .filter(ask -> !duty().agreedFirst() && knownFact(ask).isPresent() && !isContradicted(ask))
+        .collect(
+            Collectors.toMap(
+                ask -> ask.field().id(),
+                ask -> knownFact(ask).orElseThrow(),
+                (first, second) -> first));
+  }
+
+  private boolean isRuledOut(String response) {
+    return asks.stream()
+        .filter(ask -> ask.onlyFor().contains(response))
+        .filter(ask -> ask.rule().filter(rule -> rule.level() == Enforcement.REFUSE).isPresent())
+        .anyMatch(this::isContradicted);
+  }
+
+  private boolean isContradicted(PathwayQuestion ask) {
+    return knownFact(ask).flatMap(fact -> ask.validate(Map.of(ask.field().id(), fact))).isPresent();
+  }
+
+  /** Only the viewer's own view of the facts is used, so that the form discloses nothing more. */
+  private Optional<Value> knownFact(PathwayQuestion ask) {
+    return ask.mustBe().isEmpty()
+        ? Optional.empty()
+        : Optional.of(inCase.assessment().facts().of(ask.field().id()).open())
+            .filter(fact -> fact instanceof Value.YesNo || fact instanceof Value.Choice);
+  }
+
+  /** Returns the draft answers, keyed by question. */
+  public Map<String, Value> answers() {
+    return saved.stream().filter(Saved::says).collect(Collectors.toMap(Saved::field, Saved::value));
+  }
+
+  /** Returns the version number of each draft answer, for optimistic locking. */
+  public Map<String, Integer> seen() {
+    return saved.stream().collect(Collectors.toMap(Saved::field, Saved::number));
+  }
+}

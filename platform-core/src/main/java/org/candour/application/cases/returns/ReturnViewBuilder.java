@@ -1,0 +1,204 @@
+package org.candour.application.cases.returns;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.ReturnReadCheck;
+import org.candour.application.common.journal.JournalFormat;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.returns.DraftAnswerRow;
+import org.candour.application.common.store.returns.DraftReturnRepository;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.proof.ByteString;
+
+/** Builds return views for people at the agency concerned. Other callers get empty results. */
+record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+
+  /**
+   * Returns whether the caller represents this agency, is neither in the business unit nor a
+   * scrutineer, and has no outstanding declarations.
+   */
+  private boolean represents(String agency) {
+    return request.caller().agencies().contains(agency)
+        && !request.caller().inBusinessUnit()
+        && !request.caller().scrutineer()
+        && opened.undeclared().isEmpty();
+  }
+
+  /** Returns the status of the step, if it requires a return from this agency. */
+  Optional<StepStatus> stepStatus(ReturnLocator locator) {
+    return represents(locator.agency())
+        ? step(locator.review(), locator.step())
+            .map(step -> step.owedBy(Optional.of(locator.agency())))
+            .filter(step -> !step.due().isEmpty() || step.byAgency().containsKey(locator.agency()))
+        : Optional.empty();
+  }
+
+  private Optional<StepStatus> step(String review, String step) {
+    return opened
+        .assessment()
+        .review(review)
+        .flatMap((ReviewStatus reviewStatus) -> reviewStatus.step(step))
+        .filter(stepStatus -> stepStatus.step() instanceof Step.Obligation)
+        .filter(stepStatus -> stepStatus.step().owner() instanceof Owner.ByAgency)
+        .filter(
+            stepStatus ->
+                stepStatus.state() == State.OPEN
+                    || stepStatus.state() == State.MET
+                    || stepStatus.overtaken());
+  }
+
+  /**
+   * Returns the caller's agency that owes a return in a step, preferring one that has not yet
+   * answered.
+   */
+  Optional<String> agency(String reference, String review, String step) {
+    List<String> askedAgencies =
+        request.caller().agencies().stream()
+            .sorted()
+            .filter(a -> stepStatus(new ReturnLocator(reference, review, step, a)).isPresent())
+            .toList();
+    return askedAgencies.stream()
+        .filter(a -> step(review, step).filter(s -> s.byAgency().containsKey(a)).isEmpty())
+        .findFirst()
+        .or(() -> askedAgencies.stream().findFirst());
+  }
+
+  Optional<ReturnView> of(ReturnLocator locator) {
+    return stepStatus(locator)
+        .map(
+            status ->
+                new ReturnView(
+                    new CaseViewBuilder(request).ofCase(opened, Optional.empty()),
+                    locator,
+                    request.caller().framework().register().agencyName(locator.agency()),
+                    status,
+                    status.step().asks().stream()
+                        .filter(
+                            question ->
+                                question.applies(
+                                    question.onlyFor().stream().findFirst().orElse(""),
+                                    opened.assessment().facts()))
+                        .toList(),
+                    requestMessage(locator),
+                    saved(locator).stream().map(this::toSavedAnswer).toList(),
+                    entry(locator).map(known -> sent(known, status, locator)),
+                    approval(locator),
+                    ((Step.Obligation) status.step()).agreedFirst()
+                        ? new AgencyColleagueFinder(request, opened)
+                            .of(locator.agency()).stream()
+                                .map(
+                                    person ->
+                                        new ReturnView.Colleague(person, name(person.value())))
+                                .toList()
+                        : List.of(),
+                    chosen(locator)
+                        .map(
+                            row ->
+                                ((Value.Choice) JournalFormat.readValue(row.content().array()))
+                                    .option())));
+  }
+
+  private Optional<ReturnView.Approval> approval(ReturnLocator locator) {
+    return request
+        .tx()
+        .repository(DraftReturnRepository.class)
+        .findApproval(request.partnership(), locator.of(opened.row().id()))
+        .map(
+            row ->
+                new ReturnView.Approval(
+                    name(row.writer().value()),
+                    name(row.manager().value()),
+                    row.at(),
+                    row.manager().equals(request.caller().who().person()),
+                    row.answer(),
+                    row.handedBack().map(ByteString::utf8)));
+  }
+
+  private Optional<String> requestMessage(ReturnLocator locator) {
+    return KnownEntry.upTo(request.now(), opened.journal().entries()).stream()
+        .filter(KnownEntry::isActive)
+        .filter(
+            known ->
+                known.what() instanceof AgenciesAsked agenciesAsked
+                    && agenciesAsked.review().equals(locator.review())
+                    && agenciesAsked.step().equals(locator.step())
+                    && agenciesAsked.agencies().contains(locator.agency()))
+        .flatMap(known -> Stream.ofNullable(known.what().answers().get(AgenciesAsked.WORDS)))
+        .reduce((first, last) -> last)
+        .map(words -> words.open().words());
+  }
+
+  /** Returns the draft's answers to questions. */
+  List<DraftAnswerRow> saved(ReturnLocator locator) {
+    return draft(locator).stream().filter(row -> !row.field().equals(ReturnView.CHOSEN)).toList();
+  }
+
+  /** Returns the draft's selected response. */
+  Optional<DraftAnswerRow> chosen(ReturnLocator locator) {
+    return draft(locator).stream().filter(row -> row.field().equals(ReturnView.CHOSEN)).findFirst();
+  }
+
+  private List<DraftAnswerRow> draft(ReturnLocator locator) {
+    return request
+        .tx()
+        .repository(DraftReturnRepository.class)
+        .of(request.partnership(), locator.of(opened.row().id()));
+  }
+
+  private ReturnView.Saved toSavedAnswer(DraftAnswerRow row) {
+    return new ReturnView.Saved(
+        row.field(),
+        JournalFormat.readValue(row.content().array()),
+        name(row.person().value()),
+        row.at(),
+        row.number());
+  }
+
+  private String name(String person) {
+    Map<String, String> names = request.data().names();
+    return names.getOrDefault(person, person);
+  }
+
+  /** Returns the agency's submission, unless it was withdrawn or the step has to be repeated. */
+  Optional<KnownEntry> entry(ReturnLocator locator) {
+    boolean answered =
+        step(locator.review(), locator.step())
+            .filter(step -> step.byAgency().containsKey(locator.agency()))
+            .isPresent();
+    return !answered ? Optional.empty() : last(locator);
+  }
+
+  private Optional<KnownEntry> last(ReturnLocator locator) {
+    return KnownEntry.upTo(request.now(), opened.journal().entries()).stream()
+        .filter(KnownEntry::isActive)
+        .filter(known -> known.what() instanceof StepDone stepDone && isOf(stepDone, locator))
+        .reduce((first, last) -> last);
+  }
+
+  private static boolean isOf(StepDone stepDone, ReturnLocator locator) {
+    return stepDone.review().equals(locator.review())
+        && stepDone.step().equals(locator.step())
+        && stepDone.agency().equals(Optional.of(locator.agency()));
+  }
+
+  private ReturnView.Sent sent(KnownEntry known, StepStatus status, ReturnLocator locator) {
+    return new ReturnView.Sent(
+        known.place(),
+        name(known.entry().metadata().by().person().value()),
+        known.happened(),
+        status.byAgency().getOrDefault(locator.agency(), ""),
+        new ReturnReadCheck(request, opened, locator.review())
+            .firstReadSince(known.entry().metadata().recorded(), locator.agency()));
+  }
+}

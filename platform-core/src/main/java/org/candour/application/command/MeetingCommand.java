@@ -1,5 +1,0 @@
-package org.candour.application.command;
-
-/** A command on a meeting of a body. */
-public sealed interface MeetingCommand extends Command
-    permits AgendaCommand, AttendanceCommand, ScheduleCommand, ErasureCommand.Erase {}

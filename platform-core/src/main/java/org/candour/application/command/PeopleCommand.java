@@ -1,5 +1,0 @@
-package org.candour.application.command;
-
-/** A command on the people of a partnership. */
-public sealed interface PeopleCommand extends Command
-    permits AppointmentCommand, InvitationCommand, PersonCommand, ErasureCommand.Erase {}

@@ -1,5 +1,0 @@
-/** Commissioning a reviewer for one review, and what the review costs. */
-@NullMarked
-package org.candour.application.commission;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,13 @@
+package org.candour.application.common.command;
+
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.storage.Stored;
+
+/** A command from an action's owner. It is not a {@link CaseCommand}, which needs case access. */
+public sealed interface ActionReportCommand extends Command {
+  /** Reports progress on an action. The owner does not need access to the case. */
+  @Stored("ReportAction")
+  @CommandLabel("Update progress on an action")
+  record ReportAction(String action, ActionReported.Progress progress, String text)
+      implements ActionReportCommand {}
+}

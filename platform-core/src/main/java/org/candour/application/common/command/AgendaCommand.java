@@ -1,0 +1,58 @@
+package org.candour.application.common.command;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.quorum.vote.Vote;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/** A command on one agenda item. */
+public sealed interface AgendaCommand extends MeetingCommand {
+  @Stored("ListItem")
+  @CommandLabel("Add a case to an agenda")
+  record ListItem(String reference, String review, String step) implements AgendaCommand {}
+
+  /** Declares an interest in an item, which is also a conflict of interest in its case. */
+  @Stored("DeclareInterest")
+  @CommandLabel("Declare an interest in an agenda item")
+  record DeclareInterest(String item, PersonId person) implements AgendaCommand {}
+
+  /** Invites a person to one item. The invitation gives access to that item only. */
+  @Stored("Invite")
+  @CommandLabel("Invite a person to an agenda item")
+  record Invite(String item, PersonId person) implements AgendaCommand {}
+
+  @Stored("EndInvitation")
+  @CommandLabel("Withdraw an invitation to an agenda item")
+  record EndInvitation(String item, PersonId person) implements AgendaCommand {}
+
+  /**
+   * Records the body's decision on an item. An empty list of votes means that no ballot was taken.
+   */
+  @Stored("DecideItem")
+  @CommandLabel("Record a meeting’s decision")
+  record DecideItem(
+      String item,
+      String option,
+      Map<String, Value> answers,
+      List<Vote> votes,
+      Optional<Long> adopts)
+      implements AgendaCommand {
+    @Override
+    public boolean requiresVersionCheck() {
+      return true;
+    }
+  }
+
+  /** Records that the body cannot agree on an item, which starts the escalation path. */
+  @Stored("DisagreeOnItem")
+  @CommandLabel("Record a disagreement at a meeting")
+  record DisagreeOnItem(String item, String reason, List<Vote> votes) implements AgendaCommand {
+    @Override
+    public boolean requiresVersionCheck() {
+      return true;
+    }
+  }
+}

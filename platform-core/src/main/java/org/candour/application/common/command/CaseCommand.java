@@ -1,0 +1,14 @@
+package org.candour.application.common.command;
+
+/** A command on a case. */
+public sealed interface CaseCommand extends Command
+    permits ActionCommand,
+        AgencyCommand,
+        ContactCommand,
+        CorrectionCommand,
+        DecisionCommand,
+        FamilyCommand,
+        ProgressCommand,
+        ReviewCommand,
+        ScrutinyCommand,
+        ErasureCommand.Erase {}

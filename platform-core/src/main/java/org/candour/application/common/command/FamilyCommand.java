@@ -1,0 +1,23 @@
+package org.candour.application.common.command;
+
+import java.util.Map;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+
+/** A command on the family and household of a case's subject. */
+public sealed interface FamilyCommand extends CaseCommand {
+  /** Adds a relative or a member of the household. */
+  @Stored("AddRelative")
+  @CommandLabel("Add a family member")
+  record AddRelative(Map<String, Value> details) implements FamilyCommand {}
+
+  /** Changes the given details of a relative or of the subject. "Not known" clears a detail. */
+  @Stored("ChangeFamilyMember")
+  @CommandLabel("Change a family member’s details")
+  record ChangeFamilyMember(String member, Map<String, Value> details) implements FamilyCommand {}
+
+  /** Removes a relative. */
+  @Stored("RemoveRelative")
+  @CommandLabel("Remove a family member")
+  record RemoveRelative(String member) implements FamilyCommand {}
+}

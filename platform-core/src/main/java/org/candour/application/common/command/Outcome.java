@@ -1,0 +1,26 @@
+package org.candour.application.common.command;
+
+import java.util.List;
+import org.candour.domain.rule.Reason;
+
+/** The result of a command. Commands are atomic. */
+public sealed interface Outcome<T> {
+  /** The command succeeded. */
+  record Done<T>(T result) implements Outcome<T> {}
+
+  /** The command was refused, with every reason. The refusal itself is recorded. */
+  record Refused<T>(List<Reason> reasons) implements Outcome<T> {
+    public Refused {
+      reasons = List.copyOf(reasons);
+    }
+  }
+
+  /** The target does not exist for this user. This does not reveal whether it exists for others. */
+  record NotFound<T>(String what) implements Outcome<T> {}
+
+  /** The target changed after the user read it. Carries the current state. */
+  record Changed<T>(T current) implements Outcome<T> {}
+
+  /** The idempotency key was already used for a different request. */
+  record KeyReused<T>() implements Outcome<T> {}
+}

@@ -1,0 +1,34 @@
+package org.candour.application.common.command;
+
+import java.util.Optional;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/** A command on a person's name or contact details. */
+public sealed interface PersonCommand extends PeopleCommand {
+  /**
+   * Sets a person's name in the partnership.
+   *
+   * @param address the work email address; an empty string removes it, and an absent value leaves
+   *     it unchanged
+   */
+  @Stored("NamePerson")
+  @CommandLabel("Record a person’s name")
+  record NamePerson(PersonId person, String name, Optional<String> address)
+      implements PersonCommand {
+    /** Creates the command without changing the email address. */
+    public NamePerson(PersonId person, String name) {
+      this(person, name, Optional.empty());
+    }
+  }
+
+  /**
+   * Sets a person's contact details and cover. Omitted values are cleared. Users may set their own,
+   * and the business unit anyone's.
+   */
+  @Stored("SayHowToReach")
+  @CommandLabel("Update contact details")
+  record SayHowToReach(PersonId person, Optional<String> telephone, Optional<CoverPeriod> cover)
+      implements PersonCommand {}
+}

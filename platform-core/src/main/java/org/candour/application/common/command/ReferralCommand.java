@@ -1,0 +1,43 @@
+package org.candour.application.common.command;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.storage.Stored;
+
+/** A command that creates a case. */
+public sealed interface ReferralCommand extends Command {
+  /** Makes a referral, which creates a case with its first review. */
+  @Stored("Refer")
+  @CommandLabel("Refer a case")
+  record Refer(
+      String type,
+      String agency,
+      Map<String, Value> facts,
+      Map<String, Value> answers,
+      Optional<ReferredFamily> family)
+      implements ReferralCommand {
+    /** Creates a referral that gives no details of the family. */
+    public Refer(String type, String agency, Map<String, Value> facts, Map<String, Value> answers) {
+      this(type, agency, facts, answers, Optional.empty());
+    }
+  }
+
+  /**
+   * The family as given in a referral.
+   *
+   * @param subject further details of the subject
+   * @param relatives the details of each relative, who may be related to those before them
+   */
+  @Stored
+  record ReferredFamily(Map<String, Value> subject, List<Map<String, Value>> relatives) {
+    /** Returns the family, or empty if nothing was given. */
+    public static Optional<ReferredFamily> of(
+        Map<String, Value> subject, List<Map<String, Value>> relatives) {
+      return subject.isEmpty() && relatives.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new ReferredFamily(subject, relatives));
+    }
+  }
+}

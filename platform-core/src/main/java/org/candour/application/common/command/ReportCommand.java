@@ -1,0 +1,41 @@
+package org.candour.application.common.command;
+
+import java.util.Optional;
+import org.candour.domain.storage.Stored;
+import org.candour.domain.tenancy.PersonId;
+
+/** A command on the report of one review. */
+public sealed interface ReportCommand extends Command {
+
+  String review();
+
+  /**
+   * Saves a section's text.
+   *
+   * @param text empty to discard the edits and draft the section from the record again
+   * @param revision the revision that the text is based on; a later one makes the command fail
+   */
+  @Stored("SaveReportSection")
+  @CommandLabel("Save a section of a report")
+  record SaveReportSection(String review, String section, Optional<String> text, long revision)
+      implements ReportCommand {}
+
+  /**
+   * Sends the report for sign-off.
+   *
+   * @param chair may be empty if only one person can sign it off
+   */
+  @Stored("SubmitReport")
+  @CommandLabel("Send a report for sign-off")
+  record SubmitReport(String review, Optional<PersonId> chair) implements ReportCommand {}
+
+  /** Signs off the version that the entry with this sequence number submitted. */
+  @Stored("SignOffReport")
+  @CommandLabel("Sign off a report")
+  record SignOffReport(String review, long submission) implements ReportCommand {}
+
+  /** Asks for changes to a submitted version. */
+  @Stored("ReturnReport")
+  @CommandLabel("Ask for changes to a report")
+  record ReturnReport(String review, long submission, String reason) implements ReportCommand {}
+}

@@ -1,0 +1,35 @@
+package org.candour.application.common.command;
+
+import java.util.Optional;
+
+/** Rolls back the transaction and carries the outcome out to the caller. */
+public final class RollbackException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+  private final transient Optional<Outcome<?>> outcome;
+  private final transient Optional<String> about;
+
+  public RollbackException(Outcome<?> outcome) {
+    this(outcome, Optional.empty());
+  }
+
+  private RollbackException(Outcome<?> outcome, Optional<String> about) {
+    super("Transaction rolled back", null, false, false);
+    this.outcome = Optional.of(outcome);
+    this.about = about;
+  }
+
+  /** Returns a copy linked to a case or meeting, as the refusal log names it. */
+  public RollbackException about(Optional<String> subject) {
+    return new RollbackException(outcome(), subject);
+  }
+
+  /** Returns the case or meeting concerned, if the caller has access to it. */
+  public Optional<String> about() {
+    return about;
+  }
+
+  @SuppressWarnings("unchecked")
+  public <T> Outcome<T> outcome() {
+    return (Outcome<T>) outcome.orElseThrow();
+  }
+}

@@ -1,0 +1,17 @@
+package org.candour.application.common.command;
+
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
+import org.candour.domain.storage.Stored;
+
+/** A command that adds or responds to a scrutineer's note. */
+public sealed interface ScrutinyCommand extends CaseCommand {
+  /** Records a scrutineer's note on a case. */
+  @Stored("NoteScrutiny")
+  @CommandLabel("Add a scrutiny note")
+  record NoteScrutiny(Note note, String text) implements ScrutinyCommand {}
+
+  /** Responds to the scrutineer's challenge with the given sequence number. */
+  @Stored("AnswerChallenge")
+  @CommandLabel("Respond to a scrutineer’s challenge")
+  record AnswerChallenge(long place, String text) implements ScrutinyCommand {}
+}

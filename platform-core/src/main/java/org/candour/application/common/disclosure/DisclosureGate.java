@@ -1,0 +1,194 @@
+package org.candour.application.common.disclosure;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.request.CaseLoader;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.DisclosureEvent;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.access.EventTraits;
+import org.candour.engine.access.Reach;
+import org.candour.engine.validation.Proposal;
+
+/**
+ * Applies the {@link DisclosureCheck} to every entry on its way into a case's, a matter's or a
+ * body's journal.
+ */
+public record DisclosureGate(CommandContext context) {
+  /** The remedy of every refusal, by which a page knows to ask for a reason. */
+  public static final String REMEDY =
+      "Remove these words, or give a reason why they can be shared.";
+
+  private static final int MAX_QUOTED = 20;
+
+  /**
+   * Returns the entries to append: those given and, if they have matches, the caller's
+   * confirmation. Rolls back if there is none.
+   *
+   * @param row the case or matter, if the journal belongs to one that exists
+   */
+  public List<JournalEntry> pass(
+      Optional<CaseRow> row, List<JournalEntry> journal, List<JournalEntry> added) {
+    SharedTexts texts =
+        new SharedTexts(
+            context.request(), row, Stream.concat(journal.stream(), added.stream()).toList());
+    DisclosureCheck check = new DisclosureCheck(context.request());
+    Map<SharedPassage, List<Hit>> shown = new LinkedHashMap<>();
+    for (JournalEntry entry : added) {
+      for (SharedPassage passage : passages(texts, entry)) {
+        boolean announced = EventTraits.of(entry.what()).reach() == Reach.ANNOUNCED;
+        DisclosureCheck.Matches matches =
+            (announced ? new DisclosureCheck(context.request(), Actor.SERVICE.person()) : check)
+                .search(passage.text(), passage.scope());
+        matches.closed().keySet().forEach(caseId -> refer(entry, caseId));
+        List<Hit> hits = texts.unconfirmed(passage, matches.shown());
+        if (!hits.isEmpty()) {
+          shown.put(passage, hits);
+        }
+      }
+    }
+    row.ifPresent(found -> checkEarlierTexts(found, journal, texts));
+    added.forEach(
+        entry ->
+            texts.reportSignedOffBy(entry).ifPresent(report -> checkReceivedReport(texts, report)));
+    if (shown.isEmpty()) {
+      return added;
+    }
+    String reason = context.terms().matchReason().orElseThrow(() -> refusal(shown));
+    return Stream.concat(
+            added.stream(), Stream.of(confirmation(added.get(added.size() - 1), shown, reason)))
+        .toList();
+  }
+
+  private List<SharedPassage> passages(SharedTexts texts, JournalEntry entry) {
+    List<SharedPassage> passages = new ArrayList<>(texts.in(entry));
+    if (entry.what().attachedFile().isPresent() && texts.includes(entry.what())) {
+      String text =
+          context
+              .fileTexts()
+              .of(context.request(), entry.what().attachedFile().get().id())
+              .orElseThrow(() -> new IllegalStateException("A shared file was not read"));
+      passages.add(new SharedPassage(entry.place(), "file", 0, text, texts.scope(entry, "file")));
+    }
+    return passages;
+  }
+
+  /** A detail that is added to a case may be in text that it has already shared. */
+  private void checkEarlierTexts(CaseRow row, List<JournalEntry> before, SharedTexts after) {
+    CaseLoader cases = context.data().cases();
+    List<JournalEntry> added = after.journal().subList(before.size(), after.journal().size());
+    if (before.stream().anyMatch(entry -> after.includes(entry.what()))
+        && !cases.identifiersIn(row, added).equals(cases.identifiersIn(row, List.of()))) {
+      after.current().stream()
+          .filter(entry -> entry.place() <= before.size() && after.namesOwnCase(entry))
+          .forEach(entry -> refer(entry, row.id()));
+    }
+  }
+
+  /**
+   * A sign-off is never refused for the report's words, but a body that does not read the case
+   * receives it next.
+   */
+  private void checkReceivedReport(SharedTexts texts, JournalEntry report) {
+    context
+        .fileTexts()
+        .of(context.request(), report.what().attachedFile().orElseThrow().id())
+        .ifPresent(
+            text ->
+                new DisclosureCheck(context.request(), Actor.SERVICE.person())
+                    .search(text, texts.scope(report, "file"))
+                    .closed()
+                    .keySet()
+                    .forEach(caseId -> refer(report, caseId)));
+  }
+
+  private void refer(JournalEntry entry, String caseId) {
+    String id = entry.subject().id();
+    boolean ofBody = entry.subject().kind() == JournalSubject.Kind.BODY;
+    context
+        .tx()
+        .repository(DisclosureRepository.class)
+        .add(
+            context.partnership(),
+            new DisclosureRepository.Task(
+                ofBody ? Ids.ofBody(id) : id, entry.place(), caseId, ofBody ? id : "", ""));
+  }
+
+  private static RollbackException refusal(Map<SharedPassage, List<Hit>> shown) {
+    Set<Reason> reasons = new LinkedHashSet<>();
+    shown.forEach(
+        (passage, hits) -> {
+          List<String> words =
+              hits.stream().map(hit -> "“" + hit.in(passage.text()) + "”").distinct().toList();
+          String more =
+              words.size() > MAX_QUOTED
+                  ? " There are " + (words.size() - MAX_QUOTED) + " more."
+                  : "";
+          reasons.add(
+              Reason.input(
+                      passage.field(),
+                      "This may identify a person to people who cannot read their case: "
+                          + Sentence.and(words.stream().limit(MAX_QUOTED).toList())
+                          + "."
+                          + more)
+                  .withRemedy(REMEDY));
+        });
+    return new RollbackException(new Outcome.Refused<>(List.copyOf(reasons)));
+  }
+
+  /** Returns the entry that confirms matches, to follow the given one. */
+  JournalEntry confirmation(
+      JournalEntry last, Map<SharedPassage, List<Hit>> matches, String reason) {
+    if (TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.input("matchReason", "The reason must be 20,000 characters or fewer.")
+                      .withRemedy(REMEDY))));
+    }
+    JournalEvent event =
+        new DisclosureEvent.MatchesConfirmed(
+            matches.keySet().stream().map(SharedPassage::place).distinct().toList(),
+            matches.entrySet().stream()
+                .flatMap(match -> match.getValue().stream().map(match.getKey()::position))
+                .toList(),
+            Map.of(DisclosureEvent.MatchesConfirmed.REASON, new Value.Text(reason)));
+    Proposal now = context.proposal(List.of()).notBefore(List.of(last));
+    return new JournalEntry(
+        last.subject(),
+        last.place() + 1,
+        new EntryMetadata(
+            new AtInstant(now.now()),
+            now.now(),
+            now.by(),
+            EntryBasis.ACT,
+            context.caller().framework().version(),
+            context.data().calendar().version()),
+        event,
+        Verdict.plain());
+  }
+}

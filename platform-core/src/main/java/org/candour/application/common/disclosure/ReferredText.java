@@ -1,0 +1,33 @@
+package org.candour.application.common.disclosure;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.identifiers.IdentifierMatch;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+
+/**
+ * Shared text that the business unit has to check, because it matches a case that its author could
+ * not read, or a detail that was added later.
+ *
+ * @param record the case or matter that holds it; empty if a body's journal does
+ * @param meeting the meeting that it belongs to, if any
+ * @param matched the reference of the case that it matches
+ * @param matches empty if the match is inside an attached file
+ * @param withheld whether it is kept from outsiders meanwhile
+ */
+public record ReferredText(
+    DisclosureRepository.Task task,
+    Optional<String> record,
+    Optional<String> meeting,
+    String where,
+    String author,
+    LocalDate day,
+    String matched,
+    Optional<String> file,
+    List<IdentifierMatch> matches,
+    boolean withheld) {
+  public String id() {
+    return task.subject() + "." + task.place() + "." + task.caseId();
+  }
+}

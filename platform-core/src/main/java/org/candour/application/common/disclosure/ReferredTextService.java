@@ -1,0 +1,182 @@
+package org.candour.application.common.disclosure;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DisclosureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.ServiceEntries;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.document.inspect.TextBlock;
+import org.candour.document.inspect.TextLocation;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.retention.MeetingRecords;
+
+/** Lists the {@link ReferredText} for the business unit, and records its confirmations. */
+public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
+  /** A task with what it is about. */
+  private record Open(
+      ReferredText view, SharedTexts texts, Map<SharedPassage, List<Hit>> matches) {}
+
+  /** Empty outside the business unit. */
+  public Optional<List<ReferredText>> list(TenantUser user) {
+    return queries.find(
+        user,
+        ReadKind.SEARCH,
+        request -> {
+          List<ReferredText> waiting = waiting(request);
+          waiting.forEach(
+              text ->
+                  request
+                      .accessLog()
+                      .logAccess(request.caller(), ReadKind.SEARCH, text.task().caseId()));
+          return Optional.of(waiting).filter(found -> request.caller().inBusinessUnit());
+        });
+  }
+
+  /**
+   * Returns those that the caller can resolve, because they can open both the text and the case.
+   */
+  public static List<ReferredText> waiting(RequestContext request) {
+    return open(request).map(Open::view).toList();
+  }
+
+  private static Stream<Open> open(RequestContext request) {
+    if (!request.caller().inBusinessUnit()) {
+      return Stream.empty();
+    }
+    DisclosureCheck check = new DisclosureCheck(request);
+    return request.tx().repository(DisclosureRepository.class).tasks(request.partnership()).stream()
+        .filter(task -> task.person().isEmpty() && request.hasAccess(task.caseId()))
+        .flatMap(task -> open(request, check, task).stream());
+  }
+
+  private static Optional<Open> open(
+      RequestContext request, DisclosureCheck check, DisclosureRepository.Task task) {
+    Optional<CaseRow> row = request.tx().cases().byId(request.partnership(), task.subject());
+    SharedTexts texts =
+        new SharedTexts(
+            request,
+            row,
+            request
+                .data()
+                .journal(
+                    row.isPresent()
+                        ? JournalSubject.ofCase(task.subject())
+                        : JournalSubject.ofBody(task.body()),
+                    task.subject())
+                .entries());
+    JournalEntry entry = texts.entry(task.place()).orElseThrow();
+    Map<SharedPassage, List<Hit>> matches = new LinkedHashMap<>();
+    for (SharedPassage passage : texts.in(entry)) {
+      if (!passage.scope().own().keySet().stream().map(CaseRow::id).allMatch(request::hasAccess)) {
+        return Optional.empty();
+      }
+      List<Hit> hits =
+          texts.unconfirmed(passage, check.search(passage.text(), passage.scope()).shown());
+      if (!hits.isEmpty() || entry.what().attachedFile().isPresent()) {
+        matches.put(passage, hits);
+      }
+    }
+    if (matches.isEmpty() || !texts.current().contains(entry)) {
+      // It has been erased, withdrawn or confirmed.
+      request.tx().repository(DisclosureRepository.class).remove(request.partnership(), task);
+      return Optional.empty();
+    }
+    return Optional.of(new Open(view(task, texts, entry, matches), texts, matches));
+  }
+
+  private static ReferredText view(
+      DisclosureRepository.Task task,
+      SharedTexts texts,
+      JournalEntry entry,
+      Map<SharedPassage, List<Hit>> matches) {
+    RequestContext request = texts.request();
+    Optional<String> record = texts.row().map(CaseRow::reference);
+    return new ReferredText(
+        task,
+        record,
+        MeetingRecords.in(texts.journal()).entrySet().stream()
+            .filter(meeting -> meeting.getValue().contains(entry))
+            .map(Map.Entry::getKey)
+            .findFirst(),
+        record.orElseGet(
+            () -> task.body().isEmpty() ? "Recurring tasks" : request.bodyName(task.body())),
+        request.data().names().getOrDefault(entry.metadata().by().person().value(), "the service"),
+        LondonTime.dayOf(entry.metadata().recorded()),
+        request.tx().cases().byId(request.partnership(), task.caseId()).orElseThrow().reference(),
+        entry
+            .what()
+            .attachedFile()
+            .map(file -> BusinessEvent.text(entry.what(), AttachedFile.NAME)),
+        matches.entrySet().stream()
+            .flatMap(
+                match ->
+                    match.getValue().stream()
+                        .flatMap(
+                            hit ->
+                                hit
+                                    .describe(
+                                        TextBlock.of(TextLocation.BODY, match.getKey().text()))
+                                    .stream()))
+            .toList(),
+        entry.what() instanceof LearningEvent.FindingClassified);
+  }
+
+  /** Returns the id of the text that was confirmed. */
+  public Outcome<String> confirm(
+      TenantUser user, DisclosureCommand.ConfirmMatches command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.empty(),
+        context -> {
+          Open open =
+              open(context.request())
+                  .filter(found -> found.view().id().equals(command.item()))
+                  .findFirst()
+                  .orElseThrow(
+                      () ->
+                          refusal(
+                              Reason.integrity(
+                                  "item", "That text no longer needs to be checked.")));
+          if (command.reason().isBlank()) {
+            throw refusal(Reason.input("reason", "Enter why it can be shared."));
+          }
+          List<JournalEntry> journal = open.texts().journal();
+          JournalEntry entry =
+              new DisclosureGate(context)
+                  .confirmation(journal.get(journal.size() - 1), open.matches(), command.reason());
+          new ServiceEntries(context.partnership(), context.tx(), context.data(), context.now())
+              .append(open.view().task().subject(), entry);
+          context
+              .tx()
+              .repository(DisclosureRepository.class)
+              .remove(context.partnership(), open.view().task());
+          return new CommandRunner.Written<>(command.item(), "confirmed");
+        },
+        where -> new Outcome.Done<>(command.item()));
+  }
+
+  private static RollbackException refusal(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+}

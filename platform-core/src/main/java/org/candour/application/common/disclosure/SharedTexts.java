@@ -1,0 +1,342 @@
+package org.candour.application.common.disclosure;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.identifiers.IdentifierSearch;
+import org.candour.application.common.identifiers.IndexedText;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.DisclosureEvent;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.engine.access.EventTraits;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.audit.AuditFields;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.learning.ReviewFinding;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Reads from the {@link EventTraits} which texts in a journal are shared, and what each is searched
+ * for.
+ *
+ * @param row the journal's case or matter; empty for a body, and for a matter that is being opened
+ */
+public record SharedTexts(
+    RequestContext request, Optional<CaseRow> row, List<JournalEntry> journal) {
+  /** Whether people beyond a case's readers read an event's text or file. */
+  public boolean includes(JournalEvent event) {
+    return switch (EventTraits.of(event).reach()) {
+      case NO_TEXT, CONFINED, RELEASED -> false;
+      case SHARED, ANNOUNCED -> true;
+      case SHARED_IN_MATTER -> !isCase();
+      case AS_ATTACHED -> !isCase() || isOnAction(event);
+      case AS_AMENDED -> amended(event).filter(this::includes).isPresent();
+    };
+  }
+
+  private boolean isCase() {
+    return row.filter(found -> !request.data().cases().isMatter(found.kind())).isPresent();
+  }
+
+  private boolean isOnAction(JournalEvent event) {
+    return event instanceof FileEvent.FileAttached file
+        && events(ActionPlanEvent.ActionAgreed.class)
+            .anyMatch(agreed -> file.step().equals(Optional.of(agreed.action())));
+  }
+
+  private Optional<JournalEvent> amended(JournalEvent event) {
+    return ReviewJournalIndex.targetEntry(event).flatMap(this::entry).map(JournalEntry::what);
+  }
+
+  Optional<JournalEntry> entry(long place) {
+    return journal.stream().filter(entry -> entry.place() == place).findFirst();
+  }
+
+  <E extends JournalEvent> Stream<E> events(Class<E> kind) {
+    return journal.stream().map(JournalEntry::what).filter(kind::isInstance).map(kind::cast);
+  }
+
+  /**
+   * Returns the file that an entry signs off, if a body then receives it without reading the case.
+   */
+  Optional<JournalEntry> reportSignedOffBy(JournalEntry entry) {
+    for (Map.Entry<String, Value> answer : entry.what().answers().entrySet()) {
+      if (answer.getValue().open() instanceof Value.Document named
+          && entry.what() instanceof DecisionEvent
+          && isReceived(answer.getKey())) {
+        return entry(named.entry());
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isReceived(String document) {
+    return row.stream()
+        .flatMap(
+            found ->
+                request.data().cases().load(found, request.now()).assessment().reviews().stream())
+        .map(ReviewStatus::type)
+        .flatMap(
+            type ->
+                type.steps().stream()
+                    .flatMap(step -> ReviewDocument.receivedAt(type, step).stream()))
+        .anyMatch(report -> report.id().equals(document));
+  }
+
+  private boolean isShared(JournalEntry entry) {
+    return includes(entry.what())
+        || (entry.what().attachedFile().isPresent()
+            && journal.stream()
+                .anyMatch(later -> reportSignedOffBy(later).equals(Optional.of(entry))));
+  }
+
+  /** Returns the texts that an entry shares. */
+  List<SharedPassage> in(JournalEntry entry) {
+    if (!isShared(entry)) {
+      return List.of();
+    }
+    List<SharedPassage> passages = new ArrayList<>();
+    new TreeMap<>(answers(entry.what()))
+        .forEach(
+            (field, value) -> {
+              if (value.open() instanceof Value.Text text
+                  && !text.text().isBlank()
+                  && !isConfined(field)) {
+                passages.add(
+                    new SharedPassage(
+                        sharedSince(entry), field, 0, text.text(), scope(entry, field)));
+              } else if (value.open() instanceof Value.Rows table) {
+                SearchScope scope = scope(entry, field);
+                for (int index = 0; index < table.rows().size(); index++) {
+                  Map<String, Value> cells = table.rows().get(index);
+                  String text =
+                      cells.values().stream().map(Value::words).collect(Collectors.joining("\n"));
+                  passages.add(
+                      new SharedPassage(
+                          entry.place(),
+                          AuditFields.questionOf(cells).orElse(field),
+                          index,
+                          text,
+                          scope));
+                }
+              }
+            });
+    return passages;
+  }
+
+  /** Filing a finding again while it stays shared does not widen its audience. */
+  private long sharedSince(JournalEntry entry) {
+    long since = entry.place();
+    if (entry.what() instanceof LearningEvent.FindingClassified latest) {
+      for (JournalEntry earlier : journal) {
+        if (earlier.place() < entry.place()
+            && earlier.what() instanceof LearningEvent.FindingClassified filed
+            && filed.finding().equals(latest.finding())) {
+          since = filed.shared() ? Math.min(since, earlier.place()) : entry.place();
+        }
+      }
+    }
+    return since;
+  }
+
+  /** Sharing a finding widens the audience of the text that an earlier entry recorded. */
+  private Map<String, Value> answers(JournalEvent event) {
+    if (!(event instanceof LearningEvent.FindingClassified filed)) {
+      return event.answers();
+    }
+    return events(LearningEvent.FindingRecorded.class)
+        .filter(finding -> filed.shared() && finding.finding().equals(filed.finding()))
+        .findFirst()
+        .map(JournalEvent::answers)
+        .orElse(Map.of());
+  }
+
+  /** The minutes of a case's item are read only by that case's readers. */
+  private boolean isConfined(String field) {
+    return field.equals(AttachedFile.HASH)
+        || events(AgendaEvent.ItemListed.class)
+            .anyMatch(item -> item.item().equals(field) && isForReaders(item));
+  }
+
+  /** A body that only receives a report does not read its case. */
+  private boolean isForReaders(AgendaEvent.ItemListed item) {
+    return request
+        .data()
+        .cases()
+        .load(item.caseId(), request.now())
+        .assessment()
+        .review(item.review())
+        .flatMap(
+            review ->
+                review
+                    .type()
+                    .step(item.step())
+                    .flatMap(step -> ReviewDocument.receivedAt(review.type(), step)))
+        .isEmpty();
+  }
+
+  SearchScope scope(JournalEntry entry, String field) {
+    JournalEvent event = amended(entry.what()).orElse(entry.what());
+    Map<CaseRow, CaseIdentifiers> own = new HashMap<>();
+    row.ifPresent(found -> own.put(found, request.data().cases().identifiersIn(found, journal)));
+    tiedCases(entry, field)
+        .forEach(
+            tied ->
+                own.put(
+                    tied,
+                    request
+                        .data()
+                        .cases()
+                        .identifiersIn(
+                            tied,
+                            request.data().cases().load(tied, request.now()).journal().entries())));
+    // Learning and scrutiny are shared without their case, so even its reference or school is a
+    // match.
+    if (!(event instanceof LearningEvent) && !(event instanceof ScrutinyAuditEvent)) {
+      own.replaceAll((tied, details) -> details.ofPeople(tied.reference()));
+    }
+    Set<String> onAgenda =
+        events(AgendaEvent.ItemListed.class)
+            .filter(
+                item ->
+                    event instanceof MeetingEvent.MeetingFileAttached file
+                        && item.meeting().equals(file.meeting())
+                        && isForReaders(item))
+            .map(AgendaEvent.ItemListed::caseId)
+            .collect(Collectors.toSet());
+    return new SearchScope(
+        own,
+        CaseIdentifiers.none(),
+        isCase() ? SearchScope.Others.NONE : SearchScope.Others.PEOPLE,
+        onAgenda);
+  }
+
+  /**
+   * Returns the case that an agenda item is about, or those that the entry's author sampled for
+   * this audit.
+   */
+  private Stream<CaseRow> tiedCases(JournalEntry entry, String field) {
+    String item = entry.what() instanceof BusinessEvent.OfItem event ? event.item() : field;
+    Stream<CaseRow> ofItem =
+        events(BusinessEvent.ItemRaised.class)
+            .filter(raised -> raised.item().equals(item) || raised.equals(entry.what()))
+            .flatMap(raised -> raised.caseId().stream())
+            .flatMap(id -> request.tx().cases().byId(request.partnership(), id).stream());
+    Stream<CaseRow> sampled =
+        journal.stream()
+            .filter(
+                earlier -> earlier.metadata().by().person().equals(entry.metadata().by().person()))
+            .flatMap(
+                earlier ->
+                    earlier.what() instanceof ScrutinyAuditEvent.ScrutinySampleTaken sample
+                        ? sample.drawn().stream()
+                        : Stream.empty())
+            .flatMap(reference -> request.data().caseOf(reference).stream());
+    return Stream.concat(ofItem, sampled);
+  }
+
+  /**
+   * Returns the entries whose text outsiders can read now. A finding is represented by the entry
+   * that shares it.
+   */
+  List<JournalEntry> current() {
+    Set<Long> sharing =
+        new LearningJournal(journal)
+            .findings().stream()
+                .flatMap(finding -> filing(finding).stream())
+                .map(JournalEntry::place)
+                .collect(Collectors.toSet());
+    return KnownEntry.upTo(Instant.MAX, journal).stream()
+        .filter(KnownEntry::isActive)
+        .map(KnownEntry::entry)
+        .filter(entry -> !isReworded(entry))
+        .filter(
+            entry -> isShared(entry) && !(entry.what() instanceof LearningEvent.FindingRecorded))
+        .filter(
+            entry ->
+                !(entry.what() instanceof LearningEvent.FindingClassified)
+                    || sharing.contains(entry.place()))
+        .toList();
+  }
+
+  private boolean isReworded(JournalEntry entry) {
+    return journal.stream()
+        .anyMatch(
+            later ->
+                later.place() > entry.place()
+                    && later.what() instanceof BusinessEvent.ItemChanged change
+                    && ((entry.what() instanceof BusinessEvent.ItemRaised raised
+                            && raised.item().equals(change.item()))
+                        || (entry.what() instanceof BusinessEvent.ItemChanged changed
+                            && changed.item().equals(change.item()))));
+  }
+
+  private Optional<JournalEntry> filing(ReviewFinding finding) {
+    return journal.stream()
+        .filter(entry -> entry.what().equals(finding.filed()))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Returns the hits that nobody has confirmed. */
+  List<Hit> unconfirmed(SharedPassage passage, List<Hit> hits) {
+    return Hit.withoutOverlaps(hits).stream()
+        .filter(
+            hit ->
+                events(DisclosureEvent.MatchesConfirmed.class)
+                    .noneMatch(confirmed -> confirmed.positions().contains(passage.position(hit))))
+        .toList();
+  }
+
+  /** Whether an entry's text has a detail of its own case that nobody has confirmed. */
+  boolean namesOwnCase(JournalEntry entry) {
+    return in(entry).stream()
+        .anyMatch(
+            passage ->
+                row.map(passage.scope().own()::get)
+                    .filter(
+                        details ->
+                            !unconfirmed(
+                                    passage,
+                                    new IdentifierSearch(details)
+                                        .in(new IndexedText(passage.text())))
+                                .isEmpty())
+                    .isPresent());
+  }
+
+  /** Whether a shared finding is kept from outsiders until its matches are confirmed or erased. */
+  public boolean withholds(ReviewFinding finding) {
+    return filing(finding)
+        .filter(entry -> namesOwnCase(entry) || (!isCase() && awaitsCheck(entry)))
+        .isPresent();
+  }
+
+  private boolean awaitsCheck(JournalEntry entry) {
+    return request.tx().repository(DisclosureRepository.class).tasks(request.partnership()).stream()
+        .anyMatch(
+            task -> task.subject().equals(entry.subject().id()) && task.place() == entry.place());
+  }
+}

@@ -1,0 +1,75 @@
+package org.candour.application.common.identifiers;
+
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A text as it looks: without invisible characters, with one space for any gap, and with plain
+ * letters and digits in place of those that only resemble them.
+ */
+final class ApparentText {
+  /** Cyrillic and Greek letters, and the Latin ones that they look like. */
+  private static final String LOOKALIKES = "АВЕКМНОРСТХаеорсухіјѕΑΒΕΖΗΙΚΜΝΟΡΤΥΧο";
+
+  private static final String LATIN = "ABEKMHOPCTXaeopcyxijsABEZHIKMNOPTYXo";
+
+  private static final Pattern SPACED_OUT =
+      Pattern.compile("(?<!\\p{L})\\p{L}(?: \\p{L}(?!\\p{L})){2,}+");
+
+  private final StringBuilder text = new StringBuilder();
+  private final List<Integer> origins = new ArrayList<>();
+
+  ApparentText(String stored) {
+    BitSet insideWord = new BitSet();
+    SPACED_OUT.matcher(stored).results().forEach(word -> insideWord.set(word.start(), word.end()));
+    for (int at = 0; at < stored.length(); at = stored.offsetByCodePoints(at, 1)) {
+      String seen = seen(stored, at);
+      boolean afterSpace = text.isEmpty() || text.charAt(text.length() - 1) == ' ';
+      if (!seen.equals(" ") || !(afterSpace || insideWord.get(at))) {
+        text.append(seen);
+        origins.addAll(Collections.nCopies(seen.length(), at));
+      }
+    }
+    origins.add(stored.length());
+  }
+
+  private static String seen(String stored, int at) {
+    int character = stored.codePointAt(at);
+    if (Character.isWhitespace(character)) {
+      return " ";
+    }
+    if (character < 128) {
+      return Character.toString(character);
+    }
+    int lookalike = LOOKALIKES.indexOf(character);
+    if (lookalike >= 0 && (isLatin(stored, at - 1) || isLatin(stored, at + 1))) {
+      return LATIN.substring(lookalike, lookalike + 1);
+    }
+    return switch (Character.getType(character)) {
+      case Character.FORMAT -> character == 0xad ? "\u00ad" : ""; // a line may end at a real hyphen
+      case Character.OTHER_NUMBER -> " "; // a raised footnote number
+      case Character.MODIFIER_SYMBOL ->
+          Character.toString(character); // may stand for an apostrophe
+      default -> Normalizer.normalize(Character.toString(character), Normalizer.Form.NFKC);
+    };
+  }
+
+  private static boolean isLatin(String text, int at) {
+    return at >= 0
+        && at < text.length()
+        && Character.UnicodeScript.of(text.charAt(at)) == Character.UnicodeScript.LATIN;
+  }
+
+  String text() {
+    return text.toString();
+  }
+
+  /** Returns where a position in this text is in the stored one. */
+  int origin(int position) {
+    return origins.get(position);
+  }
+}

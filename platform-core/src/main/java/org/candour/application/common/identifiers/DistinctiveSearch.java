@@ -1,0 +1,87 @@
+package org.candour.application.common.identifiers;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.domain.time.PartialDate;
+
+/**
+ * Finds the details that single out a case among all of a partnership's: full names, house numbers
+ * with their street, postcodes, reference numbers, and dates that are given as a birth or death. A
+ * first name or a bare date would match some case in any text.
+ */
+public record DistinctiveSearch(CaseIdentifiers identifiers) {
+  /** Returns every hit, including those that overlap. */
+  public List<Hit> in(IndexedText text) {
+    List<Hit> hits = new ArrayList<>();
+    identifiers.names().stream().flatMap(name -> fullName(name, text)).forEach(hits::add);
+    identifiers.addresses().stream()
+        .flatMap(address -> PlacePhrases.ofOneHouse(address).stream())
+        .flatMap(words -> phrase(words, IdentifierKind.ADDRESS, text))
+        .forEach(hits::add);
+    IdentifierSearch.referencesOf(identifiers)
+        .flatMap(words -> phrase(words, IdentifierKind.REFERENCE, text))
+        .forEach(hits::add);
+    identifiers.births().forEach(day -> hits.addAll(date(day, IdentifierKind.BIRTH_DATE, text)));
+    identifiers.deaths().forEach(day -> hits.addAll(date(day, IdentifierKind.DEATH_DATE, text)));
+    return text.asStored(hits);
+  }
+
+  private static Stream<Hit> phrase(List<String> words, IdentifierKind kind, IndexedText text) {
+    return text.words.findPhrase(words).stream().map(at -> new Hit(at.start(), at.end(), kind));
+  }
+
+  private static Stream<Hit> fullName(String name, IndexedText text) {
+    List<String> parts = IdentifierSearch.partsOf(name);
+    if (parts.size() < 2) {
+      return Stream.empty();
+    }
+    String first = parts.get(0);
+    String last = parts.get(parts.size() - 1);
+    boolean everyday = EverydayWords.contains(first) && EverydayWords.contains(last);
+    Stream<Hit> written =
+        Stream.of(
+                PersonName.of(name).words(),
+                parts,
+                List.of(first, parts.get(1)),
+                List.of(first, last),
+                List.of(last, first))
+            .distinct()
+            .flatMap(words -> phrase(words, IdentifierKind.NAME, text))
+            .filter(
+                hit ->
+                    !everyday
+                        || hit.in(text.text).chars().filter(Character::isUpperCase).count() > 1);
+    String joined = first + last;
+    return Stream.concat(
+        written,
+        text.addresses.stream()
+            .filter(
+                address ->
+                    joined.length() >= IdentifierSearch.SHORTEST_NAME_IN_WORD
+                        && address.text().contains(joined))
+            .map(address -> new Hit(address.start(), address.end(), IdentifierKind.NAME)));
+  }
+
+  private static List<Hit> date(PartialDate day, IdentifierKind kind, IndexedText text) {
+    String year = Integer.toString(day.first().getYear()).substring(2);
+    List<IndexedText.Part> candidates =
+        text.lifeEvents.stream()
+            .filter(event -> day.whole() && event.text().contains(year))
+            .toList();
+    if (candidates.isEmpty()) {
+      return List.of();
+    }
+    Pattern pattern = DatePatterns.ofDay(day.first());
+    return candidates.stream()
+        .flatMap(
+            event ->
+                pattern
+                    .matcher(event.text())
+                    .results()
+                    .filter(at -> at.group().contains(year))
+                    .map(at -> new Hit(event.start() + at.start(), event.start() + at.end(), kind)))
+        .toList();
+  }
+}

@@ -1,0 +1,62 @@
+package org.candour.application.common.identifiers;
+
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Tells a name from the everyday word that is spelt the same: Sam Law from "the law". */
+final class EverydayWords {
+  private static final Set<String> WORDS =
+      Set.of(
+          """
+      amber an angel april archer art ash august autumn baker ball banks barber barn bath bay
+      beach bell berry best bill bird bishop black bond booth bowler box branch bridge bridges
+      bright brook brooks brown burden burns bush butcher butler cage camp care carer carers
+      carpenter case cash castle chambers chance charity charter chase child church clay close
+      cook cope court cross crystal daisy dale dawn day dean dear destiny do drew driver duke
+      early east edge faith farmer field fields fisher flood flower flowers ford forest foster
+      fox frank free french friend frost gale gardener gates gay glass gold golden good grace
+      grant graves gray green grey grove guest guy hall hand hardy harmony hay hazel he head
+      heath heather hill hills holder holly home honey honour hood hope house hunt hunter iris
+      ivy jack jade job joy judge june just justice key keys king knight lake lamb lane large
+      law laws lean liberty light lily little lock lodge long lord love low lower main major
+      man manner manners march mark marks marsh mason masters max may mercy miles miller mills
+      money moody moon moss new nice noble north nurse page park parks pat patience peace
+      pearl penny pick pool poor pope poppy porter post potter power powers precious price
+      priest prince prior quick ray read reader reed rice rich river rivers road rob robin
+      rose ruby rush sage salt sands savage senior sharp shepherd shields short silver singer
+      sky small smart snow so south speed spring staff star steel stone storm story strange
+      street strong sue summer sun swift tailor to turner unity violet wade wait wake walker
+      wall walls ward warden waters way weeks wells west white wild will willow winter wise
+      wood woods worth young
+      """
+              .strip()
+              .split("\\s+", -1));
+
+  private static final Set<String> MONTHS = Set.of("march", "april", "may", "june", "august");
+  private static final Pattern BEFORE_MONTH =
+      Pattern.compile(
+          "(?i)(\\b\\d\\d?(st|nd|rd|th)?( of)?|\\b(in|during|early|mid|late|last|next|end of))[ -]$");
+  private static final Pattern AFTER_MONTH =
+      Pattern.compile(",? (19|20)\\d\\d\\b| \\d\\d?(st|nd|rd|th|, \\d{4})");
+  private static final int NEARBY = 12;
+
+  private EverydayWords() {}
+
+  static boolean contains(String word) {
+    return WORDS.contains(word);
+  }
+
+  /** Whether the word at this place has no capital letter, or is a month in a date. */
+  static boolean isUse(String word, String text, WordIndex.Span at) {
+    return contains(word)
+        && (Character.isLowerCase(text.charAt(at.start()))
+            || (MONTHS.contains(word) && isDate(text, at)));
+  }
+
+  private static boolean isDate(String text, WordIndex.Span at) {
+    String before = text.substring(Math.max(0, at.start() - NEARBY), at.start());
+    String after = text.substring(at.end(), Math.min(text.length(), at.end() + NEARBY));
+    return !after.matches("['’]s.*")
+        && (BEFORE_MONTH.matcher(before).find() || AFTER_MONTH.matcher(after).lookingAt());
+  }
+}

@@ -1,0 +1,22 @@
+package org.candour.application.common.identifiers;
+
+/** The kinds of detail by which a reader could identify the people in a case. */
+public enum IdentifierKind {
+  NAME("Name"),
+  SIMILAR_NAME("Possible misspelling of a name"),
+  BIRTH_DATE("Date of birth"),
+  DEATH_DATE("Date of death"),
+  ADDRESS("Address"),
+  SCHOOL("School or local organisation"),
+  REFERENCE("NHS number or case reference");
+
+  private final String label;
+
+  IdentifierKind(String label) {
+    this.label = label;
+  }
+
+  public String label() {
+    return label;
+  }
+}

@@ -1,0 +1,164 @@
+package org.candour.application.common.identifiers;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.SearchNormaliser;
+import org.candour.domain.time.PartialDate;
+
+/** Finds a case's identifiers in text. It prefers a false alarm to a miss. */
+public final class IdentifierSearch {
+  private static final int SHORTEST_MISSPELT = 6;
+  private static final Pattern CAPITALISED = Pattern.compile("\\p{Lu}\\p{L}{4,40}");
+  private static final int SHORTEST_PART_IN_ADDRESS = 5;
+  static final int SHORTEST_NAME_IN_WORD = 7;
+
+  /** The pairs that fonts draw as one glyph, for which a PDF may store any other character. */
+  private static final Pattern LIGATURE = Pattern.compile("(?<=.)(?:tti|ff[il]|t[itf]|f[filt])");
+
+  /** What is entered in place of a name, or beside one. */
+  private static final Set<String> NOT_NAMES =
+      Set.of(
+          ("not known unknown unborn unnamed none baby child adult infant mother father mum dad"
+                  + " partner aka nee also as formerly previously name")
+              .split(" "));
+
+  private final Map<List<String>, IdentifierKind> phrases = new LinkedHashMap<>();
+  private final Set<String> joinedNames = new LinkedHashSet<>();
+  private final Set<String> nameParts = new LinkedHashSet<>();
+  private final Map<Pattern, IdentifierKind> patterns = new LinkedHashMap<>();
+
+  public IdentifierSearch(CaseIdentifiers identifiers) {
+    identifiers.names().forEach(this::addName);
+    identifiers.addresses().stream()
+        .flatMap(address -> PlacePhrases.ofAddress(address).stream())
+        .forEach(phrase -> phrases.putIfAbsent(phrase, IdentifierKind.ADDRESS));
+    identifiers.schools().stream()
+        .flatMap(school -> PlacePhrases.ofSchool(school).stream())
+        .forEach(phrase -> phrases.putIfAbsent(phrase, IdentifierKind.SCHOOL));
+    referencesOf(identifiers).forEach(phrase -> phrases.put(phrase, IdentifierKind.REFERENCE));
+    identifiers.births().forEach(day -> addDate(day, IdentifierKind.BIRTH_DATE));
+    identifiers.deaths().forEach(day -> addDate(day, IdentifierKind.DEATH_DATE));
+  }
+
+  private void addDate(PartialDate day, IdentifierKind kind) {
+    DatePatterns.of(day).ifPresent(pattern -> patterns.put(pattern, kind));
+  }
+
+  /**
+   * Returns the words of a name. A description, such as "A boy of seven", has only those with
+   * capitals.
+   */
+  static List<String> partsOf(String name) {
+    String named =
+        name.matches("(A|An|The) \\p{Ll}.*") ? name.replaceAll("^\\w+| \\p{Ll}\\S*", "") : name;
+    return PersonName.of(named).parts().stream()
+        .filter(part -> !NOT_NAMES.contains(part) && !part.matches("\\d+"))
+        .toList();
+  }
+
+  static Stream<List<String>> referencesOf(CaseIdentifiers identifiers) {
+    return identifiers.references().stream()
+        .map(SearchNormaliser::terms)
+        .filter(words -> String.join("", words).matches(".*\\d{4}.*"));
+  }
+
+  private void addName(String name) {
+    List<String> parts = partsOf(name);
+    nameParts.addAll(parts);
+    parts.forEach(this::addWithLigatures);
+    if (parts.size() > 1) {
+      String first = parts.get(0);
+      String last = parts.get(parts.size() - 1);
+      // Also as in email addresses and file names: "samreed", "reedsam", "sreed".
+      Stream.of(parts, List.of(first, last), List.of(last, first))
+          .forEach(phrase -> phrases.put(phrase, IdentifierKind.NAME));
+      Stream.of(String.join("", parts), first + last, last + first)
+          .filter(joined -> joined.length() >= SHORTEST_NAME_IN_WORD)
+          .forEach(joinedNames::add);
+      if (last.length() > 3) {
+        nameParts.add(first.charAt(0) + last);
+      }
+    }
+  }
+
+  private void addWithLigatures(String part) {
+    Matcher pairs = LIGATURE.matcher(part);
+    if (part.length() > 3 && pairs.find()) {
+      String letters = pairs.replaceAll("(?-i:[^a-z .,])");
+      patterns.put(
+          Pattern.compile("(?<!\\p{L})(?=\\p{Lu}\\P{Lu})(?i:" + letters + ")(?!\\p{L})"),
+          IdentifierKind.NAME);
+    }
+  }
+
+  /** Returns every hit, including those that overlap. */
+  public List<Hit> in(IndexedText indexed) {
+    String text = indexed.text;
+    WordIndex words = indexed.words;
+    List<Hit> hits = new ArrayList<>();
+    phrases.forEach(
+        (phrase, kind) ->
+            words.findPhrase(phrase).forEach(at -> hits.add(new Hit(at.start(), at.end(), kind))));
+    for (String part : nameParts) {
+      words.findWord(part).stream()
+          .filter(at -> !EverydayWords.isUse(part, text, at))
+          .forEach(at -> hits.add(new Hit(at.start(), at.end(), IdentifierKind.NAME)));
+    }
+    patterns.forEach(
+        (pattern, kind) ->
+            pattern
+                .matcher(text)
+                .results()
+                .forEach(at -> hits.add(new Hit(at.start(), at.end(), kind))));
+    CAPITALISED
+        .matcher(text)
+        .results()
+        .filter(word -> !EverydayWords.contains(word.group().toLowerCase(Locale.ROOT)))
+        .filter(word -> isMisspelling(word.group()))
+        .forEach(at -> hits.add(new Hit(at.start(), at.end(), IdentifierKind.SIMILAR_NAME)));
+    BitSet found = new BitSet();
+    hits.forEach(hit -> found.set(hit.start(), hit.end()));
+    IndexedText.UNBROKEN
+        .matcher(text)
+        .results()
+        .filter(unbroken -> found.get(unbroken.start(), unbroken.end()).isEmpty())
+        .flatMap(this::joinedNames)
+        .forEach(hits::add);
+    return indexed.asStored(hits);
+  }
+
+  /** Finds names that are run together with other letters, as in the address of a tribute page. */
+  private Stream<Hit> joinedNames(MatchResult unbroken) {
+    String letters = SearchNormaliser.of(unbroken.group());
+    boolean named =
+        joinedNames.stream().anyMatch(letters::contains)
+            || (IndexedText.ADDRESS_SIGN.matcher(unbroken.group()).find()
+                && nameParts.stream()
+                    .filter(
+                        part ->
+                            part.length() >= SHORTEST_PART_IN_ADDRESS
+                                && !EverydayWords.contains(part))
+                    .anyMatch(letters::contains));
+    return named
+        ? Stream.of(new Hit(unbroken.start(), unbroken.end(), IdentifierKind.NAME))
+        : Stream.empty();
+  }
+
+  private boolean isMisspelling(String word) {
+    char initial = Character.toLowerCase(word.charAt(0));
+    return nameParts.stream()
+        .filter(part -> part.length() >= SHORTEST_MISSPELT && part.charAt(0) == initial)
+        .filter(part -> Math.abs(part.length() - word.length()) <= 1)
+        .anyMatch(part -> SearchNormaliser.matchesFuzzily(word, List.of(part)));
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.application.common.identifiers;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import org.candour.domain.criteria.SearchNormaliser;
+
+/** A text that is prepared once, to be searched for the details of many cases. */
+public final class IndexedText {
+  /** What makes a string a web address, an email address, a hashtag or a file name. */
+  static final Pattern ADDRESS_SIGN = Pattern.compile("[@#_]|\\w\\.[a-z]{2}");
+
+  static final Pattern UNBROKEN = Pattern.compile("\\S{7,}");
+
+  private static final Pattern LIFE_EVENT =
+      Pattern.compile(
+          "(?i)\\b(?:born|birth|d\\.?o\\.?[bd]|died|death)\\b(?=(\\D{0,40}\\d.{0,24}))");
+
+  /** A part of the apparent text. */
+  record Part(int start, int end, String text) {}
+
+  final ApparentText apparent;
+  final String text;
+  final WordIndex words;
+
+  /** What follows a word such as "born" or "died", if that includes a number. */
+  final List<Part> lifeEvents;
+
+  /** Web addresses and the like, normalised. */
+  final List<Part> addresses;
+
+  public IndexedText(String stored) {
+    apparent = new ApparentText(stored);
+    text = apparent.text();
+    words = new WordIndex(text);
+    lifeEvents =
+        LIFE_EVENT
+            .matcher(text)
+            .results()
+            .map(at -> new Part(at.start(1), at.end(1), at.group(1)))
+            .toList();
+    addresses =
+        UNBROKEN
+            .matcher(text)
+            .results()
+            .filter(at -> ADDRESS_SIGN.matcher(at.group()).find())
+            .map(at -> new Part(at.start(), at.end(), SearchNormaliser.of(at.group())))
+            .toList();
+  }
+
+  /** Converts hits in the apparent text to hits in the stored one. */
+  List<Hit> asStored(List<Hit> hits) {
+    return hits.stream()
+        .map(hit -> new Hit(apparent.origin(hit.start()), apparent.origin(hit.end()), hit.kind()))
+        .toList();
+  }
+}

@@ -1,0 +1,118 @@
+package org.candour.application.common.identifiers;
+
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.SearchNormaliser;
+
+/** The phrases by which an address or a school could be recognised. A town alone is not one. */
+final class PlacePhrases {
+  private static final Pattern POSTCODE =
+      Pattern.compile("\\b[A-Z]{1,2}\\d[A-Z\\d]? ?\\d[A-Z]{2}\\b", Pattern.CASE_INSENSITIVE);
+
+  /** The words that end the name of a street or building, each with its abbreviations. */
+  private static final List<List<String>> STREET_WORDS =
+      Arrays.stream(
+              ("road rd,street st,avenue ave av,close cl,lane ln,drive dr,court ct,crescent cres,"
+                      + "place pl,square sq,terrace terr,gardens gdns,grove gr,way,walk,row,rise,mews,"
+                      + "view,hill,green,parade,house,cottage,farm,lodge")
+                  .split(","))
+          .map(forms -> List.of(forms.split(" ")))
+          .toList();
+
+  private static final Set<String> UNITS = Set.of("flat", "apartment", "room", "unit", "no");
+
+  /** The words that many schools' names share. */
+  private static final Set<String> SCHOOL_WORDS =
+      Set.of(
+          ("the school schools academy nursery college primary secondary junior infant infants high"
+                  + " grammar community special pre day church of england c e ce cofe catholic rc"
+                  + " and sixth form education virtual home boarding summer sunday")
+              .split(" "));
+
+  private PlacePhrases() {}
+
+  static Set<List<String>> ofAddress(String address) {
+    Set<List<String>> phrases = new LinkedHashSet<>();
+    POSTCODE.matcher(address).results().forEach(code -> phrases.add(words(code.group())));
+    String[] lines = POSTCODE.matcher(address).replaceAll("").split("[,\\n]", -1);
+    for (String line : lines) {
+      List<String> all = words(line);
+      List<String> name =
+          all.stream().dropWhile(word -> UNITS.contains(word) || word.matches("\\d.*")).toList();
+      Set<List<String>> streets = streets(name);
+      phrases.addAll(streets);
+      if (streets.isEmpty() && !name.isEmpty() && name.size() < all.size()) {
+        phrases.add(name); // a numbered street without a word such as "Road"
+      }
+    }
+    if (lines.length > 1 && phrases.stream().noneMatch(phrase -> isIn(phrase, lines[0]))) {
+      // a house with a name
+      Optional.of(words(lines[0]))
+          .filter(line -> !line.isEmpty() && !UNITS.contains(line.get(0)))
+          .filter(line -> !line.get(0).matches("\\d.*"))
+          .ifPresent(phrases::add);
+    }
+    return phrases;
+  }
+
+  /** Returns the postcode, and the street after each number in the address. */
+  static Set<List<String>> ofOneHouse(String address) {
+    Set<List<String>> phrases = new LinkedHashSet<>();
+    POSTCODE.matcher(address).results().forEach(code -> phrases.add(words(code.group())));
+    for (String number : words(POSTCODE.matcher(address).replaceAll(""))) {
+      if (Character.isDigit(number.charAt(0))) {
+        ofAddress(address)
+            .forEach(
+                street -> phrases.add(Stream.concat(Stream.of(number), street.stream()).toList()));
+      }
+    }
+    return phrases;
+  }
+
+  private static boolean isIn(List<String> phrase, String line) {
+    return words(line).containsAll(phrase);
+  }
+
+  private static Set<List<String>> streets(List<String> line) {
+    for (int index = 1; index < line.size(); index++) {
+      for (List<String> forms : STREET_WORDS) {
+        if (forms.contains(line.get(index))) {
+          List<String> name = line.subList(0, index);
+          return forms.stream()
+              .map(form -> Stream.concat(name.stream(), Stream.of(form)).toList())
+              .collect(Collectors.toCollection(LinkedHashSet::new));
+        }
+      }
+    }
+    return Set.of();
+  }
+
+  /** Returns the whole name and its distinctive start, such as "Millbrook". */
+  static Set<List<String>> ofSchool(String school) {
+    List<String> all = words(school);
+    if (SCHOOL_WORDS.containsAll(all)) {
+      return Set.of();
+    }
+    Set<List<String>> phrases = new LinkedHashSet<>(List.of(all));
+    List<String> start =
+        all.stream().dropWhile("the"::equals).takeWhile(w -> !SCHOOL_WORDS.contains(w)).toList();
+    if (!start.isEmpty()) {
+      phrases.add(start);
+      if (Set.of("st", "saint").contains(start.get(0))) {
+        String other = start.get(0).equals("st") ? "saint" : "st";
+        phrases.add(Stream.concat(Stream.of(other), start.stream().skip(1)).toList());
+      }
+    }
+    return phrases;
+  }
+
+  private static List<String> words(String text) {
+    return SearchNormaliser.terms(text);
+  }
+}

@@ -1,0 +1,8 @@
+package org.candour.application.common.imports;
+
+/** Something that the user can select: a checkbox in the preview, or a value for a column. */
+public record ImportOption(String id, String label) {
+  /** Offered by every import of a file that has hidden rows. */
+  public static final ImportOption HIDDEN_ROWS =
+      new ImportOption("hidden-rows", "Import hidden and filtered rows too");
+}

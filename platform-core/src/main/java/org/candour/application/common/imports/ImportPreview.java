@@ -1,0 +1,95 @@
+package org.candour.application.common.imports;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What an import would do. Every row with text is either taken or left out.
+ *
+ * @param headings the headings of the taken rows' {@code cells}
+ * @param guesses what was assumed or ignored in rows that are taken
+ * @param notes what was assumed or ignored in the whole file
+ * @param problems why nothing can be saved until the user changes the choices or the file
+ */
+public record ImportPreview<T>(
+    List<ImportColumn> columns,
+    List<ImportOption> options,
+    Set<String> selectedOptions,
+    List<SheetMatch> sheets,
+    List<ValueMatch> values,
+    List<String> headings,
+    List<Taken<T>> taken,
+    List<RowMessage> leftOut,
+    List<RowMessage> guesses,
+    List<String> notes,
+    List<String> problems) {
+
+  /**
+   * How a sheet is read.
+   *
+   * @param number its one-based position
+   * @param headingRow the row number, or 0 if it has no headings
+   * @param firstRows the numbers of the rows that could hold the headings
+   * @param remembered whether the columns are matched as in an earlier import
+   */
+  public record SheetMatch(
+      int number,
+      String name,
+      boolean hidden,
+      boolean included,
+      int rowsRead,
+      int headingRow,
+      List<Integer> firstRows,
+      boolean remembered,
+      List<ColumnMatch> columns,
+      List<String> notes) {}
+
+  /**
+   * A column of the file that has text.
+   *
+   * @param example the start of its first value
+   * @param target the id of the target column, or empty if it is not imported
+   */
+  public record ColumnMatch(
+      String letter, String heading, String example, boolean hidden, String target) {}
+
+  /**
+   * A distinct text in a column that has fixed values.
+   *
+   * @param value the id of the value that it maps to, or empty if none is chosen
+   * @param sheet the number of the sheet for which it is matched, or 0 for the whole file
+   */
+  public record ValueMatch(String column, String text, int rows, String value, int sheet) {
+    /** Returns the colour as #RRGGBB if the text describes a fill colour; otherwise empty. */
+    public String colour() {
+      return FillColour.codeIn(text);
+    }
+  }
+
+  /** Returns the name of a sheet by its number. */
+  public String sheetName(int number) {
+    return sheets.stream()
+        .filter(sheet -> sheet.number() == number)
+        .map(SheetMatch::name)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** A row that is imported, with its cells as they will be shown. */
+  public record Taken<T>(String sheet, int row, T parsed, List<String> cells) {}
+
+  /** A sentence about one row. */
+  public record RowMessage(String sheet, int row, String message) {}
+
+  public int rowsRead() {
+    return sheets.stream().mapToInt(SheetMatch::rowsRead).sum();
+  }
+
+  public boolean canSave() {
+    return problems.isEmpty() && !taken.isEmpty();
+  }
+
+  public List<T> parsedRows() {
+    return taken.stream().map(Taken::parsed).toList();
+  }
+}

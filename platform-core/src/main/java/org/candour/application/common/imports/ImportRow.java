@@ -1,0 +1,196 @@
+package org.candour.application.common.imports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.document.table.Cell;
+import org.candour.document.table.Row;
+import org.candour.document.table.Sheet;
+import org.candour.domain.form.TextInput;
+
+/**
+ * A row as a target's parser sees it: by target column, with a place for rejections and guesses.
+ */
+public final class ImportRow {
+  /** What people type in a cell that has no value. */
+  private static final Set<String> DASHES = Set.of("-", "–", "—", "--");
+
+  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}]+");
+
+  private static final int EXCERPT_LENGTH = 60;
+
+  private final Row row;
+  private final int sheet;
+  private final String sheetName;
+  private final SheetLayout layout;
+  private final ValueMatcher values;
+  private final List<String> rejections = new ArrayList<>();
+  private final List<String> guesses = new ArrayList<>();
+
+  ImportRow(Row row, int sheet, String sheetName, SheetLayout layout, ValueMatcher values) {
+    this.row = row;
+    this.sheet = sheet;
+    this.sheetName = sheetName;
+    this.layout = layout;
+    this.values = values;
+  }
+
+  public String sheetName() {
+    return sheetName;
+  }
+
+  /** Returns the row's number, as a spreadsheet shows it. */
+  public int number() {
+    return row.number();
+  }
+
+  /** Returns whether the sheet has a column that is matched to a target column. */
+  public boolean has(String column) {
+    return !layout.positionsOf(column).isEmpty();
+  }
+
+  /** Returns the only target column in which the row has text, if the sheet has others. */
+  public Optional<String> onlyColumn() {
+    List<String> filled =
+        layout.targets().values().stream().distinct().filter(id -> !text(id).isEmpty()).toList();
+    return filled.size() == 1 && layout.targets().size() > 1
+        ? Optional.of(filled.get(0))
+        : Optional.empty();
+  }
+
+  /** Returns the cell for a target column, which is empty if the sheet has no such column. */
+  public Cell cell(String column) {
+    return layout.positionsOf(column).stream().findFirst().map(row::cell).orElse(Cell.EMPTY);
+  }
+
+  /** Returns the displayed text. Where columns are combined, later ones follow their headings. */
+  public String text(String column) {
+    List<Integer> positions = layout.positionsOf(column);
+    if (positions.size() < 2) {
+      return positions.isEmpty() ? "" : text(row.cell(positions.get(0)));
+    }
+    return positions.stream()
+        .filter(position -> !text(row.cell(position)).isEmpty())
+        .map(
+            position ->
+                position.equals(positions.get(0)) || layout.heading(position).isEmpty()
+                    ? text(row.cell(position))
+                    : layout.heading(position) + ": " + text(row.cell(position)))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the text of each of the columns that are combined, without their headings. */
+  public List<String> texts(String column) {
+    return layout.positionsOf(column).stream().map(position -> text(row.cell(position))).toList();
+  }
+
+  static String text(Cell cell) {
+    String text = TextInput.strip(TextInput.multiline(cell.text()));
+    return DASHES.contains(text) ? "" : text;
+  }
+
+  /** Returns the text with each run of spaces and line breaks replaced by one space. */
+  public String line(String column) {
+    return oneLine(text(column));
+  }
+
+  /** Returns the line under the heading that best fits a column, among those not imported. */
+  public String unmatchedLine(ImportColumn column) {
+    return unmatchedPosition(column).map(position -> oneLine(text(row.cell(position)))).orElse("");
+  }
+
+  private Optional<Integer> unmatchedPosition(ImportColumn column) {
+    ToIntFunction<Integer> rank =
+        position -> column.rank(ImportColumn.normalise(layout.heading(position)));
+    return IntStream.range(0, layout.headings().size())
+        .boxed()
+        .filter(
+            position -> !layout.targets().containsKey(position) && rank.applyAsInt(position) >= 0)
+        .min(Comparator.comparingInt(rank));
+  }
+
+  static String oneLine(String text) {
+    return SPACES.matcher(text).replaceAll(" ");
+  }
+
+  /** Returns the id of the value that the text in a column with fixed values maps to. */
+  public Optional<String> value(String column) {
+    return value(column, line(column), "");
+  }
+
+  /**
+   * The same for any text, such as one of several in a cell.
+   *
+   * @param suggestion the id to use if the user has not chosen one; may be empty
+   */
+  public Optional<String> value(String column, String text, String suggestion) {
+    return values.match(column, text, 0, "", suggestion);
+  }
+
+  /** The same for a text or colour that can mean something different in each sheet. */
+  public Optional<String> valueInSheet(String column, String text, String suggestion) {
+    return values.match(column, text, sheet, sheetName, suggestion);
+  }
+
+  /** Leaves the row out because of one of its cells. */
+  public void reject(String column, String reason) {
+    rejections.add(prefix(column) + reason);
+  }
+
+  /** Leaves the row out. */
+  public <T> Optional<T> reject(String reason) {
+    rejections.add(reason);
+    return Optional.empty();
+  }
+
+  public boolean isRejected() {
+    return !rejections.isEmpty();
+  }
+
+  /** Tells the user how an unclear cell was interpreted. */
+  public void guess(String column, String interpretation) {
+    guesses.add(prefix(column) + interpretation);
+  }
+
+  public void note(String message) {
+    guesses.add(message);
+  }
+
+  private String prefix(String column) {
+    return layout.positionsOf(column).stream()
+        .findFirst()
+        .map(position -> "Column " + Sheet.columnLetter(position) + ": ")
+        .orElse("");
+  }
+
+  /** Returns the start of a text in quotation marks, for use in a message. */
+  public static String quote(String text) {
+    return "“" + excerpt(text) + "”";
+  }
+
+  /** Returns the start of a text, on one line. */
+  public static String excerpt(String text) {
+    String line = oneLine(text);
+    return line.codePointCount(0, line.length()) <= EXCERPT_LENGTH
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, EXCERPT_LENGTH)) + "…";
+  }
+
+  Row source() {
+    return row;
+  }
+
+  List<String> rejections() {
+    return rejections;
+  }
+
+  List<String> guesses() {
+    return guesses;
+  }
+}

@@ -1,0 +1,18 @@
+package org.candour.application.common.imports;
+
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.document.table.TableFile;
+
+/**
+ * An import that a user is allowed to make. Confirming twice adds nothing, because targets leave
+ * out the rows they already have.
+ */
+public interface TableImport {
+  TenantUser user();
+
+  ImportPreview<?> preview(TableFile file, ImportChoices choices);
+
+  /** Saves the rows that the preview takes, and remembers the choices. */
+  Outcome<ImportResult> confirm(TableFile file, ImportChoices choices);
+}

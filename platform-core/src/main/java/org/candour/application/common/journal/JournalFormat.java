@@ -1,0 +1,266 @@
+package org.candour.application.common.journal;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.PropertyNamingStrategy;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.PublicationCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.SealedTypes;
+import org.candour.application.common.command.StoredNames;
+import org.candour.domain.body.ChairTurn;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.EntryContent;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.journal.SamplingEvent;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * Serialises journal entries in format 1, which is JSON.
+ *
+ * <p>The bytes are stored and hashed as written and are never re-serialised. Personal values are
+ * replaced by commitments (salted hashes). Names come from {@link StoredNames}, not from Java.
+ */
+public final class JournalFormat {
+  /**
+   * The format version. A later format gets a higher number, and this one must always remain
+   * readable.
+   */
+  static final int NUMBER = 1;
+
+  public static final ObjectMapper JSON = mapper();
+
+  private static final ObjectReader ENTRY_READER = JSON.readerFor(EntryContent.class);
+  private static final ObjectReader VALUE_READER = JSON.readerFor(Value.class);
+
+  private JournalFormat() {}
+
+  public static byte[] write(EntryContent content) {
+    return bytes(content);
+  }
+
+  public static EntryContent read(byte[] stored, int format) {
+    if (format != NUMBER) {
+      throw new IllegalArgumentException(
+          "journal format " + format + " is not known to this release");
+    }
+    return parse(stored, ENTRY_READER, EntryContent.class);
+  }
+
+  public static byte[] writeValue(Value value) {
+    try {
+      return JSON.writerFor(Value.class).writeValueAsBytes(value);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public static Value readValue(byte[] stored) {
+    return parse(stored, VALUE_READER, Value.class);
+  }
+
+  /**
+   * Serialises a command, to check whether an idempotency key is being reused for the same request.
+   */
+  public static byte[] request(Object command, CommandOptions options) {
+    return bytes(new Object[] {command, options.basis(), options.happened(), options.why()});
+  }
+
+  private static byte[] bytes(Object content) {
+    try {
+      return JSON.writeValueAsBytes(content);
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static <T> T parse(byte[] stored, ObjectReader reader, Class<T> type) {
+    try {
+      return type.cast(reader.readValue(stored));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static ObjectMapper mapper() {
+    JsonMapper mapper =
+        JsonMapper.builder()
+            .addModule(new Jdk8Module())
+            .addModule(new JavaTimeModule())
+            .addModule(JournalSerialisers.module())
+            .propertyNamingStrategy(new StoredNamingStrategy())
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .addMixIn(JournalEvent.class, EventMixin.class)
+            .addMixIn(Value.class, SubtypeMixin.class)
+            .addMixIn(Holding.class, SubtypeMixin.class)
+            .addMixIn(Value.Personal.class, PersonalValueMixin.class)
+            .addMixIn(PersonId.class, PersonIdMixin.class)
+            .addMixIn(Sitting.class, SittingMixin.class)
+            .addMixIn(PublicationEvent.ReleasePrepared.class, ThemesMixin.class)
+            .addMixIn(PublicationCommand.PrepareRelease.class, PrepareReleaseMixin.class)
+            .addMixIn(DecisionEvent.EndorsementGiven.class, EndorsementMixin.class)
+            .addMixIn(ProgressEvent.StepDone.class, StepDoneMixin.class)
+            .addMixIn(SamplingEvent.SampleDrawn.class, SampleMixin.class)
+            .addMixIn(FileEvent.FileAttached.class, FileAttachedMixin.class)
+            .addMixIn(PersonCommand.NamePerson.class, NamePersonMixin.class)
+            .addMixIn(ReferralCommand.Refer.class, ReferMixin.class)
+            .addMixIn(ActionCommand.AgreeActions.Agreed.class, NewActionMixin.class)
+            .addMixIn(ActionCommand.AgreeActions.class, AgreeActionsMixin.class)
+            .build();
+    subtypes(mapper, JournalEvent.class);
+    subtypes(mapper, Value.class);
+    subtypes(mapper, Holding.class);
+    return mapper;
+  }
+
+  private static void subtypes(ObjectMapper mapper, Class<?> family) {
+    for (Class<?> type : SealedTypes.leaves(family).toList()) {
+      mapper.registerSubtypes(new NamedType(type, StoredNames.of(type)));
+    }
+  }
+
+  private static final class StoredNamingStrategy extends PropertyNamingStrategy {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    public String nameForGetterMethod(MapperConfig<?> config, AnnotatedMethod part, String java) {
+      return name(part, java);
+    }
+
+    @Override
+    public String nameForConstructorParameter(
+        MapperConfig<?> config, AnnotatedParameter part, String java) {
+      return name(part, java);
+    }
+
+    private static String name(AnnotatedMember part, String java) {
+      Class<?> type = part.getDeclaringClass();
+      return type.isRecord() ? StoredNames.component(type, java) : java;
+    }
+  }
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
+  private interface EventMixin {}
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
+  private interface SubtypeMixin {}
+
+  /** Keeps the content of a personal value out of the stored entry. */
+  @JsonIgnoreProperties("content")
+  private interface PersonalValueMixin {}
+
+  /** Omits empty values, which a reader treats as unknown. */
+  interface SittingMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Map<String, Integer> filled();
+
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    Set<ChairTurn> aside();
+  }
+
+  /**
+   * Omits the sitting if there was no meeting, to match entries written before the field existed.
+   */
+  interface EndorsementMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Sitting> sitting();
+  }
+
+  /**
+   * Omits the author and notice if no approval or email was involved, to match entries written
+   * before these fields existed.
+   */
+  interface StepDoneMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<PersonId> writtenBy();
+
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<Long> notice();
+  }
+
+  /** Omits an absent audit, to match entries written before the field existed. */
+  interface SampleMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> audit();
+  }
+
+  /** Omits empty themes, to match what was serialised before the field existed. */
+  interface ThemesMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    List<String> themes();
+  }
+
+  /** Also omits empty names, for the same reason. */
+  interface PrepareReleaseMixin extends ThemesMixin {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY)
+    String otherNames();
+  }
+
+  /** Omits an absent document, to match entries written before the field existed. */
+  interface FileAttachedMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<FileEvent.VersionOf> document();
+  }
+
+  /** Omits an absent address, to match requests serialised before the field existed. */
+  interface NamePersonMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> address();
+  }
+
+  /** Omits an absent second part, to match requests serialised before the field existed. */
+  interface AgreeActionsMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> how();
+  }
+
+  /** Omits an absent measure or type, to match requests serialised before the fields existed. */
+  interface NewActionMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> measure();
+
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<String> type();
+  }
+
+  /** Omits an absent family, to match requests serialised before the field existed. */
+  interface ReferMixin {
+    @JsonInclude(JsonInclude.Include.NON_ABSENT)
+    Optional<ReferralCommand.ReferredFamily> family();
+  }
+
+  private abstract static class PersonIdMixin {
+    @JsonValue
+    abstract String value();
+  }
+}

@@ -1,0 +1,220 @@
+package org.candour.application.common.journal;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.command.StoredNames;
+import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.StoredValue;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.EntryContent;
+import org.candour.domain.journal.HashChain;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.Assessment.WorkListItem;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.proof.ByteString;
+
+/** Appends validated entries to a journal and updates the projections that lists read. */
+public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
+  /**
+   * The pseudo-step of a deadline row that asks the business unit to recheck an entry. No real step
+   * has this id.
+   */
+  public static final String LOOK = "look at it";
+
+  /** The owner code of the business unit. */
+  public static final String UNIT = "business unit";
+
+  /** The status of a case that was opened by mistake. */
+  public static final String MISTAKE = "opened-by-mistake";
+
+  /** The kind of a case in which no review has started. */
+  public static final String NO_REVIEW = "none";
+
+  private static final String OPEN = "open";
+  private static final int TAG_LENGTH = 8;
+
+  /** Appends the entries and returns the new head of the hash chain. */
+  public ByteString append(
+      String id, List<JournalEntry> entries, ByteString head, Framework framework) {
+    return appendAndReturnStored(id, entries, head, framework).head();
+  }
+
+  /** Newly appended entries and their personal values, as stored. */
+  public record Appended(List<StoredEntry> entries, List<StoredValue> values) {
+    /** Returns the head of the hash chain before these entries. */
+    public ByteString previous() {
+      return entries.get(0).previous();
+    }
+
+    public ByteString head() {
+      return entries.get(entries.size() - 1).hash();
+    }
+  }
+
+  /** Appends the entries and returns them in stored form. */
+  public Appended appendAndReturnStored(
+      String id, List<JournalEntry> entries, ByteString head, Framework framework) {
+    PersonalDataSplitter splitter = new PersonalDataSplitter(framework);
+    ByteString previous = head;
+    List<StoredEntry> chained = new ArrayList<>();
+    for (JournalEntry entry : entries) {
+      RollingUpgrade.requireReadable(entry.what(), tx);
+      StoredEntry stored = stored(id, splitter.split(entry, id, now), previous);
+      chained.add(stored);
+      previous = stored.hash();
+    }
+    tx.journals().append(p, chained, splitter.values());
+    return new Appended(chained, splitter.values());
+  }
+
+  private StoredEntry stored(String id, JournalEntry entry, ByteString previous) {
+    byte[] content =
+        JournalFormat.write(new EntryContent(entry.metadata(), entry.what(), entry.verdict()));
+    byte[] hash =
+        HashChain.next(
+            previous.array(), p.value(), id, entry.place(), JournalFormat.NUMBER, content);
+    boolean dayOnly = entry.metadata().happened().dayOnly();
+    return new StoredEntry(
+        id,
+        entry.subject().kind().name().toLowerCase(Locale.ROOT),
+        entry.place(),
+        StoredNames.of(entry.what().getClass()),
+        JournalFormat.NUMBER,
+        entry.metadata().happened().start(),
+        dayOnly ? Optional.of(entry.metadata().happened().day()) : Optional.empty(),
+        entry.metadata().recorded(),
+        entry.metadata().by().person(),
+        entry.metadata().framework(),
+        entry.metadata().calendar(),
+        ByteString.of(content),
+        previous,
+        ByteString.of(hash));
+  }
+
+  /** Writes the rows of a new case that do not depend on its reference. */
+  public void begin(String id, Assessment assessment) {
+    tx.journals().begin(p, id, "case");
+    tx.dueDates().add(p, id, due(assessment));
+  }
+
+  public CaseRow openCase(
+      String id,
+      Assessment assessment,
+      ByteString head,
+      CaseAccessProjection projection,
+      WorkingCalendar calendar) {
+    CaseRow row = row(id, assessment, due(assessment), head, calendar);
+    tx.cases().open(p, row);
+    tx.parties().add(p, id, projection);
+    new ProgressProjector(assessment).write(tx, p, row);
+    return row;
+  }
+
+  public void updateCase(
+      String id,
+      Assessment assessment,
+      ByteString head,
+      CaseAccessProjection projection,
+      WorkingCalendar calendar) {
+    List<DueRow> due = due(assessment);
+    CaseRow row = row(id, assessment, due, head, calendar);
+    tx.cases().update(p, row, projection, due);
+    new ProgressProjector(assessment).write(tx, p, row);
+  }
+
+  private CaseRow row(
+      String id,
+      Assessment assessment,
+      List<DueRow> due,
+      ByteString head,
+      WorkingCalendar calendar) {
+    return new CaseRow(
+        id,
+        assessment.reference().orElseThrow(),
+        assessment.reviews().isEmpty() ? now : assessment.reviews().get(0).opened().start(),
+        newest(assessment).map(r -> r.type().id()).orElse(NO_REVIEW),
+        status(assessment),
+        due.stream()
+            .filter(row -> !row.step().equals(LOOK) || row.state().equals(OPEN))
+            .map(DueRow::dueAt)
+            .min(Comparator.naturalOrder()),
+        now,
+        tag(head),
+        calendar.toString(),
+        CaseSubject.of(assessment.facts()));
+  }
+
+  public static ByteString tag(ByteString head) {
+    return ByteString.of(java.util.Arrays.copyOf(head.array(), TAG_LENGTH));
+  }
+
+  public static Optional<ReviewStatus> newest(Assessment assessment) {
+    return assessment.reviews().stream().reduce((a, b) -> b);
+  }
+
+  private static String status(Assessment assessment) {
+    if (assessment.mistake().isPresent()) {
+      return MISTAKE;
+    }
+    return assessment.concluded() ? "concluded" : OPEN;
+  }
+
+  private static List<DueRow> due(Assessment assessment) {
+    return Stream.concat(
+            assessment.open().stream()
+                .flatMap(d -> d.dueBefore().map(before -> row(d, before)).stream()),
+            assessment.toLookAt().stream().map(JournalWriter::row).distinct())
+        .toList();
+  }
+
+  /** A referral must be checked on the day it arrives. Other entries get only a target date. */
+  private static DueRow row(WorkListItem workListItem) {
+    Instant before = LondonTime.endOf(LondonTime.dayOf(workListItem.since()));
+    return new DueRow(
+        Optional.empty(),
+        workListItem.rule().map(rule -> rule.id().value()).orElse(""),
+        LOOK,
+        UNIT,
+        0,
+        occurrence(workListItem.place(), before),
+        before,
+        workListItem.referral() ? OPEN : DueRow.AIM);
+  }
+
+  private static DueRow row(StepDeadline due, Instant before) {
+    return new DueRow(
+        Optional.of(due.review()).filter(review -> !review.equals(ReviewType.OF_CASE)),
+        due.rule().id().value(),
+        due.step(),
+        due.responsibleParty(),
+        0,
+        occurrence(due.anchorPlace(), before),
+        before,
+        due.target() ? DueRow.AIM : OPEN);
+  }
+
+  /**
+   * Returns the key of a deadline occurrence: the anchor entry and the due instant, which may lie
+   * beyond the range of dates that can be entered.
+   */
+  public static String occurrence(long anchor, Instant before) {
+    return anchor + "@" + before.truncatedTo(ChronoUnit.MICROS);
+  }
+}

@@ -1,0 +1,72 @@
+package org.candour.application.common.journal;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.domain.criteria.Value;
+
+/**
+ * Replaces erased text with a marker wherever another text quotes it in full, ignoring case. The
+ * marker tells the author what happened, and the rest of their work is kept.
+ */
+public final class Redactor {
+  /** What the author of a draft or note finds in place of erased text. */
+  public static final String MARKER = Value.Erased.MARKER;
+
+  /** Shorter answers, such as "None", occur in unrelated text by coincidence. */
+  private static final int SHORTEST = 6;
+
+  private final List<Pattern> quotations;
+
+  Redactor(Collection<Value> erased) {
+    this.quotations =
+        erased.stream()
+            .flatMap(
+                value ->
+                    value.open() instanceof Value.Text text
+                        ? Stream.of(text.text())
+                        : Stream.empty())
+            .map(text -> text.strip().replace("\r\n", "\n"))
+            .filter(text -> text.length() >= SHORTEST)
+            .flatMap(text -> Stream.of(text, text.replace("\n", "\r\n")))
+            .distinct()
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .map(Redactor::wholeWords)
+            .toList();
+  }
+
+  /** Also matches the marker, so that a word inside an earlier marker is left alone. */
+  private static Pattern wholeWords(String text) {
+    return Pattern.compile(
+        Pattern.quote(MARKER) + "|(?<![\\p{L}\\p{N}])" + Pattern.quote(text) + "(?![\\p{L}\\p{N}])",
+        Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+  }
+
+  String redact(String text) {
+    String redacted = text;
+    for (Pattern quotation : quotations) {
+      redacted = quotation.matcher(redacted).replaceAll(MARKER);
+    }
+    return redacted;
+  }
+
+  Value redact(Value value) {
+    if (value instanceof Value.Text text) {
+      return new Value.Text(redact(text.text()));
+    }
+    if (value instanceof Value.Rows table) {
+      return new Value.Rows(table.rows().stream().map(this::redactRow).toList());
+    }
+    return value;
+  }
+
+  private Map<String, Value> redactRow(Map<String, Value> row) {
+    Map<String, Value> redacted = new HashMap<>(row);
+    redacted.replaceAll((field, cell) -> redact(cell));
+    return redacted;
+  }
+}

@@ -1,0 +1,50 @@
+package org.candour.application.common.journal;
+
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.Store;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.DisclosureEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.rule.Reason;
+
+/**
+ * Keeps entries that the previous release cannot read out of the journals while one of its nodes is
+ * serving. A node shows that it is serving by taking its release's lease at every readiness probe.
+ */
+public final class RollingUpgrade {
+  public static final String READINESS_LEASE = "ready-2";
+  public static final String PREVIOUS_READINESS_LEASE = "ready";
+
+  /** The kinds of entry that this release adds. */
+  public static final Set<Class<? extends JournalEvent>> NEW_EVENTS =
+      Set.of(DisclosureEvent.MatchesConfirmed.class, BusinessEvent.MeetingSubmitted.class);
+
+  private static final Duration LONGEST_PROBE_INTERVAL = Duration.ofMinutes(1);
+
+  private RollingUpgrade() {}
+
+  static void requireReadable(JournalEvent event, Store.Tx tx) {
+    if (NEW_EVENTS.contains(event.getClass()) && isUnderWay(tx)) {
+      Reason reason =
+          Reason.integrity(
+                  "upgrade", "This cannot be recorded while the service is being upgraded.")
+              .withRemedy("Try again in a few minutes.");
+      throw new RollbackException(new Outcome.Refused<>(List.of(reason)));
+    }
+  }
+
+  /** A probe from before this node started may have come from the process that it replaced. */
+  private static boolean isUnderWay(Store.Tx tx) {
+    long millis =
+        Math.min(
+            ManagementFactory.getRuntimeMXBean().getUptime(), LONGEST_PROBE_INTERVAL.toMillis());
+    return tx.repository(LeaseRepository.class)
+        .wasHeldWithin(PREVIOUS_READINESS_LEASE, Duration.ofMillis(millis));
+  }
+}

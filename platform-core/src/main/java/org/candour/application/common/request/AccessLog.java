@@ -1,0 +1,173 @@
+package org.candour.application.common.request;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.store.AccessLogRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.PageOfCases;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Writes and reads the access log, for cases and for partnership-wide data.
+ *
+ * <p>An entry is written in the same transaction as the read, so nothing is shown unless it is
+ * logged. Identical accesses within the same clock minute share one row.
+ */
+public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
+  private static final int MAX_CAPACITY_LENGTH = 400;
+  private static final int MAX_PART_LENGTH = 200;
+  private static final String UNKNOWN_USER = "A user with no role in this partnership";
+
+  /** Logs an access to a case. */
+  public void logAccess(Caller caller, ReadKind kind, String caseId) {
+    write(
+        caller.who(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), false);
+  }
+
+  /** Logs an access to each case in a list. */
+  public void logAccesses(Caller caller, ReadKind kind, List<String> caseIds) {
+    String capacity = String.join(", ", caller.capacities());
+    tx.requests()
+        .logReads(
+            p,
+            caseIds.stream()
+                .map(id -> row(caller.who(), kind, Optional.of(id), "", capacity, false))
+                .toList());
+  }
+
+  /**
+   * Logs an access to a case's paper, or its refusal.
+   *
+   * @param paper the paper's name in the framework
+   */
+  public void logPaper(Caller caller, String paper, boolean refused, String caseId) {
+    String capacity = String.join(", ", caller.capacities());
+    write(caller.who(), ReadKind.PAPER, Optional.of(caseId), paper, capacity, refused);
+  }
+
+  /**
+   * Logs one stage of a subject access request.
+   *
+   * @param stage a fixed phrase, never the names that were searched for
+   * @param subject the id of a case, or of the partnership's own journal
+   */
+  public void subjectAccess(Caller caller, String stage, String subject) {
+    String capacity = String.join(", ", caller.capacities());
+    write(caller.who(), ReadKind.SUBJECT_ACCESS, Optional.of(subject), stage, capacity, false);
+  }
+
+  /** Logs an access to the file attached by the entry with the given sequence number. */
+  public void logFile(Caller caller, long place, String caseId) {
+    String capacity = String.join(", ", caller.capacities());
+    String part = "in entry " + place;
+    write(caller.who(), ReadKind.FILE, Optional.of(caseId), part, capacity, false);
+  }
+
+  /**
+   * Logs a comparison of partnerships that included this one, which draws on every case in a
+   * period.
+   */
+  public void logComparison(Caller caller) {
+    logAccess(caller, ReadKind.COMPARISON, Ids.ofPartnership(p));
+  }
+
+  /** Logs an access to the partnership's list of refusals. */
+  public void logRefusalList(Caller caller) {
+    write(
+        caller.who(),
+        ReadKind.READINGS,
+        Optional.of(Ids.ofPartnership(p)),
+        "what was refused",
+        String.join(", ", caller.capacities()),
+        false);
+  }
+
+  /** Logs an access to the partnership's own journal, which has the given id. */
+  public void logPeopleJournal(Caller caller, String journal) {
+    write(
+        caller.who(),
+        ReadKind.PEOPLE,
+        Optional.of(journal),
+        "",
+        String.join(", ", caller.capacities()),
+        false);
+  }
+
+  /** Logs that a member of the partnership was refused access to a case. */
+  public void logRefused(Caller caller, ReadKind kind, String caseId) {
+    write(
+        caller.who(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), true);
+  }
+
+  /**
+   * Logs that a user with no role in the partnership was refused, against the case if it exists.
+   */
+  void logRefused(TenantUser user, ReadKind kind, Optional<String> caseId) {
+    write(user, kind, caseId.or(() -> Optional.of(Ids.ofPartnership(p))), "", "", true);
+  }
+
+  private void write(
+      TenantUser user,
+      ReadKind kind,
+      Optional<String> caseId,
+      String part,
+      String capacity,
+      boolean refused) {
+    tx.requests().logRead(p, row(user, kind, caseId, part, capacity, refused));
+  }
+
+  private AccessLogRow row(
+      TenantUser user,
+      ReadKind kind,
+      Optional<String> caseId,
+      String part,
+      String capacity,
+      boolean refused) {
+    String id =
+        Ids.of(
+            now.truncatedTo(ChronoUnit.MINUTES),
+            String.join(
+                    "|", user.person().value(), kind.name(), caseId.orElse(""), "" + refused, part)
+                .getBytes(StandardCharsets.UTF_8));
+    return new AccessLogRow(
+        id,
+        user.person(),
+        now,
+        kind,
+        caseId,
+        truncate(part, MAX_PART_LENGTH),
+        truncate(capacity, MAX_CAPACITY_LENGTH),
+        refused);
+  }
+
+  private static String truncate(String text, int longest) {
+    return text.codePointCount(0, text.length()) <= longest
+        ? text
+        : text.substring(0, text.offsetByCodePoints(0, longest));
+  }
+
+  /** Returns page {@code number} (from 1) of a case's access log, newest first. */
+  public ListRows.Page<ListRows.AccessLogRow> of(
+      String caseId, int number, Map<String, String> names) {
+    List<ListRows.AccessLogRow> rows =
+        tx.requests().reads(p, caseId, number).stream()
+            .map(
+                r ->
+                    new ListRows.AccessLogRow(
+                        r.at(),
+                        names.getOrDefault(r.person().value(), UNKNOWN_USER),
+                        r.capacity(),
+                        r.what(),
+                        r.part(),
+                        r.refused()))
+            .toList();
+    return new ListRows.Page<>(rows, number, PageOfCases.SIZE, tx.requests().countReads(p, caseId));
+  }
+}

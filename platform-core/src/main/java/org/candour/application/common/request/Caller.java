@@ -1,0 +1,129 @@
+package org.candour.application.common.request;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.command.TenantUser;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.validation.Authority;
+
+/**
+ * A user's current roles in one partnership.
+ *
+ * @param capacities the descriptions of their roles
+ * @param agencies the agencies they work for
+ * @param inBusinessUnit whether they hold a business unit post
+ * @param scrutineer whether they hold a scrutineer post
+ * @param closed whether the partnership is closed, and so read-only
+ * @param role selects their menu and home page
+ * @param scrutinises whether they are a scrutineer or hold a post that audits decisions
+ */
+public record Caller(
+    TenantUser who,
+    String name,
+    List<String> capacities,
+    Set<String> agencies,
+    boolean inBusinessUnit,
+    boolean scrutineer,
+    Framework framework,
+    boolean closed,
+    PrimaryRole role,
+    boolean scrutinises) {
+
+  /** Creates a caller who has the scrutiny pages only if they are a scrutineer. */
+  public Caller(
+      TenantUser who,
+      String name,
+      List<String> capacities,
+      Set<String> agencies,
+      boolean inBusinessUnit,
+      boolean scrutineer,
+      Framework framework,
+      boolean closed,
+      PrimaryRole role) {
+    this(
+        who,
+        name,
+        capacities,
+        agencies,
+        inBusinessUnit,
+        scrutineer,
+        framework,
+        closed,
+        role,
+        scrutineer);
+  }
+
+  /** The refusal for any write to a closed partnership. */
+  public static final Reason CLOSED =
+      Reason.authority(
+              "This partnership is closed. You can read its records but cannot add to them.")
+          .withRemedy(
+              "You can still end appointments and access, and erase data. For anything else, ask the"
+                  + " operator to reopen it.");
+
+  /** Creates a caller in an open partnership who is neither a chair nor an agency contact. */
+  public Caller(
+      TenantUser user,
+      String name,
+      List<String> capacities,
+      Set<String> agencies,
+      boolean runs,
+      boolean scrutinises,
+      Framework framework) {
+    this(
+        user,
+        name,
+        capacities,
+        agencies,
+        runs,
+        scrutinises,
+        framework,
+        false,
+        runs
+            ? PrimaryRole.BUSINESS_UNIT
+            : scrutinises ? PrimaryRole.SCRUTINEER : PrimaryRole.MEMBER);
+  }
+
+  /** Resolves the user's current roles. Empty if they have none in the partnership. */
+  static Optional<Caller> of(TenantUser user, PartnershipData data, Instant now) {
+    if (user.account()
+        .filter(account -> !account.equals(data.accounts().accountOf(user.person())))
+        .isPresent()) {
+      return Optional.empty();
+    }
+    Authority authority = Authority.at(now, data.history(), data.appointments());
+    List<Appointment> held = authority.appointments().heldBy(user.person(), authority.day());
+    return authority
+        .framework()
+        .filter(f -> !held.isEmpty())
+        .map(
+            f ->
+                new Caller(
+                    user,
+                    data.names().getOrDefault(user.person().value(), user.person().value()),
+                    CapacityFormatter.all(held, f),
+                    authority.appointments().agenciesOf(user.person(), authority.day()),
+                    authority.isBusinessUnit(user.person()),
+                    authority.isScrutineer(user.person()),
+                    f,
+                    data.closed(),
+                    PrimaryRole.of(user.person(), authority, f),
+                    authority.scrutinises(user.person())));
+  }
+
+  /** Returns whether the user may read the text of imported history. */
+  public boolean readsHistory() {
+    return inBusinessUnit || scrutineer;
+  }
+
+  /**
+   * Returns whether the user may see the access log, as the business unit and the scrutineer may.
+   */
+  public boolean maySeeAccessLog() {
+    return inBusinessUnit || scrutineer;
+  }
+}

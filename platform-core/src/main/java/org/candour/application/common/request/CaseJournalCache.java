@@ -1,0 +1,80 @@
+package org.candour.application.common.request;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.candour.application.common.journal.JournalReader;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.JournalRepository;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/**
+ * A cache of case journals. Entries are immutable, so a journal cached up to a chain hash stays
+ * valid and only newer entries need to be read.
+ *
+ * <p>The journals hold commitments only, so they need not expire. Cases with their personal values
+ * are in the {@link AssessmentCache}.
+ */
+final class CaseJournalCache {
+  private final BoundedCache<PartnershipData.Journal> kept = SharedJournalCache.storage();
+  private final SharedJournalCache byLastEntry = new SharedJournalCache(kept);
+
+  /** Returns a case's journal, without personal values, at least as recent as the given row. */
+  PartnershipData.Journal load(PartnershipId partnership, CaseRow row, JournalRepository journals) {
+    return current(partnership, row).orElseGet(() -> load(partnership, row.id(), journals));
+  }
+
+  /** The same without a row, which always takes a query. */
+  PartnershipData.Journal load(
+      PartnershipId partnership, String caseId, JournalRepository journals) {
+    return byLastEntry.load(partnership, JournalSubject.ofCase(caseId), caseId, journals);
+  }
+
+  private Optional<PartnershipData.Journal> current(PartnershipId partnership, CaseRow row) {
+    return kept.get(new JournalKey(partnership, row.id()))
+        .filter(known -> JournalWriter.tag(known.head()).equals(row.tag()));
+  }
+
+  /**
+   * The same for several cases, by id, with one query for those that are not cached. A list does
+   * not displace the cases that users have opened.
+   */
+  Map<String, PartnershipData.Journal> loadAll(
+      PartnershipId partnership, List<CaseRow> rows, JournalRepository journals) {
+    Map<String, PartnershipData.Journal> all = new HashMap<>();
+    for (CaseRow row : rows) {
+      current(partnership, row).ifPresent(known -> all.put(row.id(), known));
+    }
+    List<String> missing =
+        rows.stream().map(CaseRow::id).filter(id -> !all.containsKey(id)).toList();
+    journals.ofAll(partnership, missing).stream()
+        .collect(Collectors.groupingBy(StoredEntry::subject))
+        .forEach(
+            (id, entries) -> {
+              PartnershipData.Journal read =
+                  new PartnershipData.Journal(
+                      JournalReader.withCommitments(JournalSubject.ofCase(id), entries),
+                      entries.get(entries.size() - 1).hash());
+              kept.putIfRoom(new JournalKey(partnership, id), read);
+              all.put(id, read);
+            });
+    return all;
+  }
+
+  /**
+   * Adds newly appended entries, saving the next reader a query. If the transaction rolls back, no
+   * case row will match their hash and the journal is reloaded.
+   */
+  void appended(JournalKey key, ByteString previous, List<JournalEntry> sealed, ByteString head) {
+    kept.get(key)
+        .filter(known -> known.head().equals(previous))
+        .ifPresent(known -> kept.put(key, known.plus(sealed, head)));
+  }
+}

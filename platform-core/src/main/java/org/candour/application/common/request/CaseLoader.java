@@ -1,0 +1,230 @@
+package org.candour.application.common.request;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.journal.JournalReader;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.PartnershipData.Journal;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.StoredValue;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.assessment.Assessment;
+import org.candour.proof.ByteString;
+
+/** Loads a partnership's cases for one transaction, and keeps the node's caches up to date. */
+public final class CaseLoader {
+  private final PartnershipId partnership;
+  private final Store.Tx tx;
+  private final PartnershipData data;
+  private final Map<String, LoadedCase> cases = new HashMap<>();
+  private final Set<String> created = new HashSet<>();
+  private final Set<String> written = new HashSet<>();
+  private final CaseJournalCache cache;
+  private final AssessmentCache assessments;
+  private final IdentifierCache identifiers;
+
+  CaseLoader(
+      PartnershipId partnership, Store.Tx tx, PartnershipData data, ReferenceDataCache node) {
+    this.partnership = partnership;
+    this.tx = tx;
+    this.data = data;
+    this.cache = node.caseJournals();
+    this.assessments = node.assessments();
+    this.identifiers = node.identifiers();
+  }
+
+  /** Loads a case, caching it until it is written to. */
+  public LoadedCase load(String caseId, Instant now) {
+    return cases.computeIfAbsent(
+        caseId, id -> loaded(id, cache.load(partnership, id, tx.journals()), now));
+  }
+
+  /** Loads a case from its row, which is faster if the journal is in the shared cache. */
+  public LoadedCase load(CaseRow row, Instant now) {
+    return written.contains(row.id())
+        ? load(row.id(), now)
+        : cases.computeIfAbsent(
+            row.id(), id -> loaded(id, cache.load(partnership, row, tx.journals()), now));
+  }
+
+  private LoadedCase loaded(String id, Journal sealed, Instant now) {
+    List<StoredValue> values = tx.journals().values(partnership, id);
+    AssessedCase shared =
+        assessments.get(
+            new JournalKey(partnership, id),
+            inputs(sealed.head(), values),
+            () -> JournalReader.withPersonalValues(sealed.entries(), values));
+    return new LoadedCase(shared, now);
+  }
+
+  /**
+   * Returns the assessment already calculated for exactly this journal in this transaction, if any.
+   */
+  public Optional<Assessment> cachedAssessment(String caseId, Journal journal) {
+    return Optional.ofNullable(cases.get(caseId))
+        .filter(loaded -> loaded.journal().head().equals(journal.head()))
+        .map(LoadedCase::assessment);
+  }
+
+  /** Marks a case as created in this transaction, so that only its own rows can refer to it. */
+  public void markCreated(String caseId) {
+    created.add(caseId);
+  }
+
+  public boolean isNew(String caseId) {
+    return created.contains(caseId);
+  }
+
+  /**
+   * Adds newly appended entries to the caches, in the form in which the next request will read
+   * them.
+   *
+   * @return the case with those entries; empty if this transaction had not loaded it
+   */
+  public Optional<LoadedCase> appended(String caseId, JournalWriter.Appended stored, Instant now) {
+    JournalKey key = new JournalKey(partnership, caseId);
+    LoadedCase before = cases.get(caseId);
+    markChanged(caseId);
+    List<JournalEntry> sealed =
+        JournalReader.withCommitments(JournalSubject.ofCase(caseId), stored.entries());
+    cache.appended(key, stored.previous(), sealed, stored.head());
+    if (before == null || !before.journal().head().equals(stored.previous())) {
+      return Optional.empty();
+    }
+    List<StoredValue> values = new ArrayList<>(before.values());
+    values.addAll(stored.values());
+    // a new entry may repeat the commitment to an earlier value
+    Journal journal =
+        before.journal().plus(JournalReader.withPersonalValues(sealed, values), stored.head());
+    LoadedCase after =
+        new LoadedCase(assessments.get(key, inputs(stored.head(), values), journal::entries), now);
+    cases.put(caseId, after);
+    return Optional.of(after);
+  }
+
+  /** Evicts all the partnership's cases, which also refer to its people and organisations. */
+  void erased(String subject) {
+    markChanged(subject);
+    assessments.evict(partnership);
+    identifiers.evict(partnership);
+  }
+
+  /** Marks a case as written to, which evicts it from this transaction's cache. */
+  public void markChanged(String caseId) {
+    written.add(caseId);
+    cases.remove(caseId);
+  }
+
+  /**
+   * The cases of these rows, loaded in batches as the list is iterated. Iterate once, inside this
+   * transaction, and keep only what is derived from each case.
+   */
+  public List<StoredCase> inBatches(List<CaseRow> rows) {
+    return new BatchedCases(
+        rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadBatch);
+  }
+
+  /**
+   * The same for the cases on a page, which are taken from the shared caches and added to them
+   * while they have room. Work on all of a partnership's cases would fill them.
+   */
+  public List<StoredCase> listed(List<CaseRow> rows) {
+    return written.isEmpty() && rows.size() <= BatchedCases.MAX_CASES
+        ? new BatchedCases(
+            rows, ids -> tx.journals().valueSizes(partnership, ids), this::loadCachedBatch)
+        : inBatches(rows);
+  }
+
+  /** Returns the identifiers of every case and matter, without checking access. */
+  public Map<CaseRow, CaseIdentifiers> allIdentifiers() {
+    Map<CaseRow, CaseIdentifiers> all = new LinkedHashMap<>();
+    List<CaseRow> missing = new ArrayList<>();
+    for (CaseRow row : tx.repository(DisclosureRepository.class).everyRecord(partnership)) {
+      identifiers
+          .get(partnership, row)
+          .ifPresentOrElse(found -> all.put(row, found), () -> missing.add(row));
+    }
+    List<StoredCase> loaded = inBatches(missing);
+    for (int i = 0; i < missing.size(); i++) {
+      CaseRow row = missing.get(i);
+      CaseIdentifiers found = identifiersIn(row, loaded.get(i).caseFile().journal());
+      all.put(row, found);
+      identifiers.put(partnership, row, found);
+    }
+    return all;
+  }
+
+  /** Returns the identifiers in these entries of a case or matter. */
+  public CaseIdentifiers identifiersIn(CaseRow row, List<JournalEntry> entries) {
+    List<Framework> versions = data.history().versions();
+    return isMatter(row.kind())
+        ? CaseIdentifiers.ofMatter(entries)
+        : CaseIdentifiers.of(
+            row.reference(), entries, versions.get(versions.size() - 1).agencies());
+  }
+
+  /** Whether any version of the policy has this type as a matter. */
+  public boolean isMatter(String type) {
+    return data.history().versions().stream()
+        .anyMatch(version -> version.pathway(type).filter(ReviewType::isMatter).isPresent());
+  }
+
+  private List<StoredCase> loadBatch(List<CaseRow> rows) {
+    Map<String, List<StoredEntry>> entries =
+        tx.journals().ofAll(partnership, rows.stream().map(CaseRow::id).toList()).stream()
+            .collect(Collectors.groupingBy(StoredEntry::subject));
+    Map<String, List<StoredValue>> values = valuesOf(rows);
+    List<StoredCase> batch = new ArrayList<>();
+    for (CaseRow row : rows) {
+      List<JournalEntry> journal =
+          JournalReader.read(
+              JournalSubject.ofCase(row.id()),
+              entries.getOrDefault(row.id(), List.of()),
+              values.getOrDefault(row.id(), List.of()));
+      batch.add(new StoredCase(row.reference(), data.asCaseFile(row.id(), journal)));
+    }
+    return batch;
+  }
+
+  private List<StoredCase> loadCachedBatch(List<CaseRow> rows) {
+    Map<String, Journal> journals = cache.loadAll(partnership, rows, tx.journals());
+    Map<String, List<StoredValue>> valuesByCase = valuesOf(rows);
+    List<StoredCase> batch = new ArrayList<>();
+    for (CaseRow row : rows) {
+      Journal sealed = journals.getOrDefault(row.id(), Journal.empty());
+      List<StoredValue> values = valuesByCase.getOrDefault(row.id(), List.of());
+      AssessedCase shared =
+          assessments.getListed(
+              new JournalKey(partnership, row.id()),
+              inputs(sealed.head(), values),
+              () -> JournalReader.withPersonalValues(sealed.entries(), values));
+      batch.add(StoredCase.cached(row.reference(), shared));
+    }
+    return batch;
+  }
+
+  private Map<String, List<StoredValue>> valuesOf(List<CaseRow> rows) {
+    return tx.journals().valuesOfAll(partnership, rows.stream().map(CaseRow::id).toList()).stream()
+        .collect(Collectors.groupingBy(StoredValue::subject));
+  }
+
+  private CaseInputs inputs(ByteString head, List<StoredValue> values) {
+    return new CaseInputs(head, values, data.history(), data.calendar(), data.appointments());
+  }
+}

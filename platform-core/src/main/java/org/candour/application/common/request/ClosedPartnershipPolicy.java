@@ -1,0 +1,77 @@
+package org.candour.application.common.request;
+
+import java.util.Set;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.Command;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.InvitationCommand;
+import org.candour.application.common.command.PolicyDraftCommand;
+import org.candour.application.common.command.PublicationCommand;
+import org.candour.application.common.command.RetentionCommand;
+import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.common.command.WebhookCommand;
+import org.candour.application.common.store.Ids;
+import org.candour.domain.journal.AccessEvent;
+import org.candour.domain.journal.AppointmentEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Decides which commands a closed partnership still accepts. It still holds personal data, so it
+ * must be able to remove access and to erase. Every other command is refused.
+ */
+final class ClosedPartnershipPolicy {
+  private static final Set<Class<? extends Command>> REMOVE_ACCESS =
+      Set.of(
+          AppointmentCommand.EndAppointment.class,
+          InvitationCommand.WithdrawInvitation.class,
+          AccessCommand.EndAccess.class,
+          AccessCommand.RefuseAccess.class,
+          AccessCommand.EndPart.class,
+          AccessCommand.DeclareConflict.class,
+          AgendaCommand.EndInvitation.class,
+          WebhookCommand.TellProgramNoMore.class);
+
+  private static final Set<Class<? extends Command>> REMOVE_DATA =
+      Set.of(
+          ErasureCommand.Erase.class,
+          ErasureCommand.EraseItems.class,
+          RetentionCommand.EraseRecord.class,
+          PublicationCommand.WithdrawRelease.class,
+          PolicyDraftCommand.ThrowAwayDrafts.class);
+
+  /**
+   * Holds and unanswered challenges block erasure, so they must remain under the unit's control.
+   */
+  private static final Set<Class<? extends Command>> CONTROL_ERASURE =
+      Set.of(
+          RetentionCommand.PlaceHold.class,
+          RetentionCommand.LiftHold.class,
+          PublicationCommand.KeepRelease.class,
+          ScrutinyCommand.AnswerChallenge.class);
+
+  private ClosedPartnershipPolicy() {}
+
+  static boolean allows(Command command, PartnershipId partnership, PartnershipData data) {
+    if (command instanceof AccessCommand.AgreeOnAccess agreement) {
+      return agreement.act() != AccessEvent.AnswerAgreed.Reply.GIVE;
+    }
+    if (command instanceof AppointmentCommand.WithdrawAppointment withdrawal) {
+      // Withdrawing the end of an appointment would give access back.
+      return data
+          .journal(
+              JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership))
+          .entries()
+          .stream()
+          .anyMatch(
+              entry ->
+                  entry.place() == withdrawal.place()
+                      && entry.what() instanceof AppointmentEvent.Appointed);
+    }
+    return REMOVE_ACCESS.contains(command.getClass())
+        || REMOVE_DATA.contains(command.getClass())
+        || CONTROL_ERASURE.contains(command.getClass());
+  }
+}

@@ -1,0 +1,135 @@
+package org.candour.application.common.request;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.command.Command;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.store.Store;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.validation.Proposal;
+import org.candour.engine.validation.Ruling;
+import org.candour.proof.ByteString;
+
+/**
+ * The context in which a command executes: the request and the command's options.
+ *
+ * @param fileTexts for checking a file that it attaches, and for finding copies of what it erases
+ */
+public record CommandContext(RequestContext request, CommandOptions terms, FileTexts fileTexts) {
+  /** The id of the answer that stores the reason for overriding a rule. */
+  private static final String WHY = "why";
+
+  public CommandContext(RequestContext request, CommandOptions terms) {
+    this(request, terms, FileTexts.NONE);
+  }
+
+  public CommandContext withNamesChecked(boolean checked) {
+    return new CommandContext(request, terms.withNamesChecked(checked));
+  }
+
+  public Caller caller() {
+    return request.caller();
+  }
+
+  public PartnershipData data() {
+    return request.data();
+  }
+
+  public Store.Tx tx() {
+    return request.tx();
+  }
+
+  public Instant now() {
+    return request.now();
+  }
+
+  public PartnershipId partnership() {
+    return request.partnership();
+  }
+
+  public PersonId person() {
+    return request.person();
+  }
+
+  /** Returns a context that sees the people and organisations this command has added so far. */
+  public CommandContext reloaded() {
+    PartnershipData data = data().reloaded(now());
+    Caller caller = Caller.of(caller().who(), data, now()).orElseThrow();
+    return new CommandContext(new RequestContext(caller, data, tx(), now()), terms);
+  }
+
+  public EventTime happened() {
+    return terms.happened().orElse(new AtInstant(now()));
+  }
+
+  public Proposal proposal(List<JournalEvent> what) {
+    Actor actor = new Actor(person(), caller().capacities().stream().findFirst().orElse("no role"));
+    return new Proposal(
+        what.stream().map(this::withReason).toList(),
+        happened(),
+        now(),
+        actor,
+        terms.basis(),
+        terms.why(),
+        terms.strictness(),
+        terms.isUndated());
+  }
+
+  /**
+   * Adds the reason as an answer, so that like other free text it is stored outside the journal.
+   */
+  private JournalEvent withReason(JournalEvent event) {
+    if (terms.why().isEmpty() || event instanceof ReviewEvent.FactsRecorded) {
+      return event;
+    }
+    Map<String, Value> answers = new HashMap<>(event.answers());
+    answers.put(WHY, new Value.Text(terms.why().get()));
+    return event.withAnswers(answers);
+  }
+
+  /** Refuses a person with no name in the partnership, because the journal stores only ids. */
+  public void requireKnownPerson(PersonId person) {
+    if (!data().names().containsKey(person.value())) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.integrity("person", "No person in this partnership has that ID.")
+                      .withRemedy("Check the ID, or ask the business unit to add them first."))));
+    }
+  }
+
+  public static List<JournalEntry> requireAccepted(Ruling ruling) {
+    if (ruling instanceof Ruling.Refused refused) {
+      throw new RollbackException(new Outcome.Refused<>(refused.reasons()));
+    }
+    return ((Ruling.Admitted) ruling).entries();
+  }
+
+  public JournalWriter writer() {
+    return new JournalWriter(partnership(), tx(), now());
+  }
+
+  /**
+   * Returns whether the command uses optimistic locking and the journal has changed since the user
+   * read it.
+   */
+  public boolean isStale(Command command, ByteString head) {
+    return command.requiresVersionCheck()
+        && terms.seen().isPresent()
+        && !terms.seen().get().equals(JournalWriter.tag(head).hex());
+  }
+}

@@ -1,0 +1,43 @@
+package org.candour.application.common.request;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Scheduler;
+import java.util.Optional;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/**
+ * Keeps each case's identifiers while its version tag is unchanged, for no longer than its
+ * assessment.
+ */
+final class IdentifierCache {
+  private static final long MAX_BYTES = 32L << 20;
+  private static final int BYTES_PER_NAME = 400;
+
+  private record Tagged(ByteString tag, CaseIdentifiers identifiers) {}
+
+  private final BoundedCache<Tagged> cases =
+      new BoundedCache<>(
+          Caffeine.newBuilder()
+              .expireAfterWrite(AssessmentCache.LIFETIME)
+              .scheduler(Scheduler.systemScheduler()),
+          MAX_BYTES,
+          tagged -> BYTES_PER_NAME * (tagged.identifiers().names().size() + 3L));
+
+  Optional<CaseIdentifiers> get(PartnershipId partnership, CaseRow row) {
+    return cases
+        .get(new JournalKey(partnership, row.id()))
+        .filter(tagged -> tagged.tag().equals(row.tag()))
+        .map(Tagged::identifiers);
+  }
+
+  void put(PartnershipId partnership, CaseRow row, CaseIdentifiers identifiers) {
+    cases.put(new JournalKey(partnership, row.id()), new Tagged(row.tag(), identifiers));
+  }
+
+  void evict(PartnershipId partnership) {
+    cases.evict(partnership);
+  }
+}

@@ -1,0 +1,46 @@
+package org.candour.application.common.request;
+
+import java.time.Instant;
+import java.util.List;
+import org.candour.application.common.request.PartnershipData.Journal;
+import org.candour.application.common.store.StoredValue;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+
+/** A case as loaded in one transaction. */
+public final class LoadedCase {
+  private final AssessedCase shared;
+  private final Assessment assessment;
+
+  LoadedCase(AssessedCase shared, Instant now) {
+    this.shared = shared;
+    this.assessment = shared.at(now);
+  }
+
+  public Journal journal() {
+    return new Journal(caseFile().journal(), shared.inputs().head());
+  }
+
+  public CaseFile caseFile() {
+    return shared.caseFile();
+  }
+
+  public Assessment assessment() {
+    return assessment;
+  }
+
+  List<StoredValue> values() {
+    return shared.inputs().values();
+  }
+
+  AccessDecision accessOf(PersonId person) {
+    return shared.forReader(
+        person,
+        AccessDecision.class,
+        assessment.about(),
+        () -> Engine.checkAccess(caseFile(), assessment, person));
+  }
+}

@@ -1,0 +1,371 @@
+package org.candour.application.common.request;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.journal.JournalReader;
+import org.candour.application.common.journal.PersonalValueEraser;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredCalendar;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.StoredValue;
+import org.candour.application.common.store.webhooks.WebhookRow;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.HashChain;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessProfile;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.people.Directory;
+import org.candour.engine.people.PeopleFile;
+import org.candour.engine.people.PersonAccounts;
+import org.candour.proof.ByteString;
+
+/**
+ * One transaction's view of a partnership, in the form that the engine needs. Each kind of row is
+ * read only once.
+ */
+public final class PartnershipData {
+  private final PartnershipId p;
+  private final Store.Tx tx;
+  private final FrameworkHistory history;
+  private final WorkingCalendar calendar;
+  private final Appointments appointments;
+  private final boolean closed;
+  private final boolean hasAccountRequests;
+  private final Map<List<Object>, AccessProfile> profiles = new HashMap<>();
+  private final Map<LocalDate, Map<PersonId, Set<PersonId>>> coverByDay = new HashMap<>();
+  private final CaseLoader cases;
+  private final Function<StoredCalendar, WorkingCalendar> versions;
+  private final Set<PersonId> reached;
+  private final Map<PersonId, PersonRow> contactDetails;
+  private final List<WebhookRow> callbacks;
+  private final Directory directory;
+  private final ContactRoster contacts;
+  private final PersonAccounts accounts;
+  private final ReferenceDataCache referenceDataCache;
+  private Optional<Map<String, String>> names;
+
+  /** Loads the data in force on the day of the given instant. */
+  public PartnershipData(
+      PartnershipId partnership, Store.Tx tx, ReferenceDataCache policies, java.time.Instant now) {
+    this(partnership, tx, policies, policies.referenceData(partnership, tx, now).orElseThrow());
+  }
+
+  public PartnershipData(
+      PartnershipId partnership,
+      Store.Tx tx,
+      ReferenceDataCache referenceDataCache,
+      ReferenceData data) {
+    this.p = partnership;
+    this.tx = tx;
+    this.history = data.history();
+    this.calendar = withMeetings(data.calendar(), calendarsRead(history.versions().stream()));
+    this.appointments = data.appointments();
+    this.closed = data.newest().closed();
+    this.hasAccountRequests = data.hasAccountRequests();
+    this.names = Optional.of(data.names());
+    this.reached = data.reached();
+    this.contactDetails = data.reaches();
+    this.callbacks = data.webhooks();
+    this.directory = data.directory();
+    this.contacts = data.contacts();
+    this.accounts = data.accounts();
+    this.referenceDataCache = referenceDataCache;
+    this.cases = new CaseLoader(p, tx, this, referenceDataCache);
+    this.versions = version -> referenceDataCache.calendar(data.region(), version);
+  }
+
+  /** Returns a new view that includes this transaction's changes to people and organisations. */
+  PartnershipData reloaded(java.time.Instant now) {
+    return new PartnershipData(p, tx, referenceDataCache, referenceDataCache.uncached(p, tx, now));
+  }
+
+  public CaseLoader cases() {
+    return cases;
+  }
+
+  PersonAccounts accounts() {
+    return accounts;
+  }
+
+  /** Returns the named organisations. */
+  public Directory directory() {
+    return directory;
+  }
+
+  public ContactRoster contacts() {
+    return contacts;
+  }
+
+  public FrameworkHistory history() {
+    return history;
+  }
+
+  public WorkingCalendar calendar() {
+    return calendar;
+  }
+
+  /** Returns the working calendar for a calendar version that may not be stored yet. */
+  public WorkingCalendar calendar(StoredCalendar version) {
+    return versions.apply(version).meeting(calendar.meetings());
+  }
+
+  /** Returns the working calendar for a dry run against another framework version. */
+  public WorkingCalendar calendar(Framework tried) {
+    return withMeetings(
+        calendar, calendarsRead(Stream.concat(history.versions().stream(), Stream.of(tried))));
+  }
+
+  private static Set<String> calendarsRead(Stream<Framework> versions) {
+    return versions
+        .flatMap(framework -> framework.calendarsRead().stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Adds meeting dates, loading them only for the bodies whose meetings a policy counts from. */
+  private WorkingCalendar withMeetings(WorkingCalendar days, Set<String> bodies) {
+    if (bodies.equals(days.meetings().keySet())) {
+      return days;
+    }
+    Map<String, List<LocalDate>> all = new HashMap<>();
+    Map<String, List<java.time.Instant>> calendars = tx.meetings().calendar(p);
+    bodies.forEach(
+        body ->
+            all.put(
+                body,
+                calendars.getOrDefault(body, List.of()).stream().map(LondonTime::dayOf).toList()));
+    return days.meeting(all);
+  }
+
+  public Appointments appointments() {
+    return appointments;
+  }
+
+  /** Returns a person's access profile, which every list of a page needs again. */
+  AccessProfile accessProfile(PersonId person, java.time.Instant now) {
+    return profiles.computeIfAbsent(
+        List.of(person, now), key -> Engine.accessProfile(history, appointments, person, now));
+  }
+
+  /** Returns whether the partnership is closed, and so read-only. */
+  public boolean closed() {
+    return closed;
+  }
+
+  /** Returns whether any account had asked to be confirmed when this transaction began. */
+  public boolean hasAccountRequests() {
+    return hasAccountRequests;
+  }
+
+  /** A journal with the hash at the head of its chain. */
+  public record Journal(List<JournalEntry> entries, ByteString head) {
+    /** Returns the empty journal of a new subject. */
+    public static Journal empty() {
+      return new Journal(List.of(), ByteString.of(HashChain.start()));
+    }
+
+    Journal plus(List<JournalEntry> more, ByteString newHead) {
+      return new Journal(Stream.concat(entries.stream(), more.stream()).toList(), newHead);
+    }
+  }
+
+  public Journal journal(JournalSubject subject, String id) {
+    if (subject.kind() == JournalSubject.Kind.CASE) {
+      return uncached(subject, id);
+    }
+    Journal sealed = referenceDataCache.sharedJournals().load(p, subject, id, tx.journals());
+    return sealed.entries().isEmpty() ? sealed : withPersonalValues(sealed, id);
+  }
+
+  /** Returns a body's or the partnership's entries as if every personal value had been erased. */
+  public List<JournalEntry> withoutPersonalValues(JournalSubject subject, String id) {
+    return JournalReader.withPersonalValues(
+        referenceDataCache.sharedJournals().load(p, subject, id, tx.journals()).entries(),
+        List.of());
+  }
+
+  private Journal uncached(JournalSubject subject, String id) {
+    List<StoredEntry> stored = tx.journals().of(p, id);
+    if (stored.isEmpty()) {
+      return Journal.empty();
+    }
+    List<StoredValue> values = tx.journals().values(p, id);
+    ByteString head = stored.get(stored.size() - 1).hash();
+    return new Journal(JournalReader.read(subject, stored, values), head);
+  }
+
+  private Journal withPersonalValues(Journal sealed, String id) {
+    return new Journal(
+        JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(p, id)),
+        sealed.head());
+  }
+
+  /** Returns the engine's input for the partnership's people. */
+  public PeopleFile peopleFile(JournalSubject subject, Journal journal, boolean founding) {
+    return new PeopleFile(subject, journal.entries(), history, calendar, founding);
+  }
+
+  public CaseFile asCaseFile(String caseId, Journal journal) {
+    return asCaseFile(caseId, journal.entries());
+  }
+
+  public CaseFile asCaseFile(String caseId, List<JournalEntry> entries) {
+    return new CaseFile(JournalSubject.ofCase(caseId), entries, history, calendar, appointments);
+  }
+
+  /**
+   * Removes the values that these events erase from the database and from this node's memory.
+   *
+   * @param journal the entries as they were before the erasure
+   */
+  public void eraseValues(
+      String subject,
+      List<JournalEntry> journal,
+      List<JournalEvent> events,
+      java.time.Instant now) {
+    new PersonalValueEraser(p, tx).remove(subject, journal, events, now);
+    cases.erased(subject);
+  }
+
+  /** Finds a case by its exact reference or by a loosely typed form of it. */
+  public Optional<CaseRow> caseOf(String reference) {
+    return tx.cases()
+        .byReference(p, reference)
+        .or(() -> tx.cases().byReference(p, normaliseReference(reference)));
+  }
+
+  /** Normalises a typed reference, or a prefix of one, to its stored form. */
+  public String normaliseReference(String typed) {
+    return references().normalise(typed);
+  }
+
+  /** Returns whether the input can only be a case reference. */
+  public boolean isReference(String typed) {
+    return references().isReference(typed);
+  }
+
+  private CaseReferenceNormaliser references() {
+    return new CaseReferenceNormaliser(
+        Stream.concat(
+                history.versions().stream().map(f -> referencePrefix(p, f)),
+                Stream.of(p.value().toUpperCase(Locale.ROOT)))
+            .distinct()
+            .toList());
+  }
+
+  /** Returns the prefix of new case references. */
+  public static String referencePrefix(PartnershipId partnership, Framework framework) {
+    return framework
+        .words()
+        .getOrDefault("case reference", partnership.value().toUpperCase(Locale.ROOT));
+  }
+
+  /**
+   * Returns a body's journal with summaries of the cases on its agenda. Only the cases of the given
+   * meeting are loaded.
+   */
+  public BodyFile bodyFile(
+      String body, Journal journal, Optional<String> meeting, java.time.Instant now) {
+    Map<String, BodyFile.CaseSummary> cases = new HashMap<>();
+    for (JournalEntry entry : journal.entries()) {
+      if (entry.what() instanceof ItemListed listed
+          && meeting.map(listed.meeting()::equals).orElse(false)) {
+        cases.computeIfAbsent(listed.caseId(), id -> summary(id, now));
+      }
+    }
+    if (meeting.isPresent()
+        && journal.entries().stream()
+            .anyMatch(
+                entry ->
+                    entry.what() instanceof BusinessEvent.ItemRaised raised
+                        && raised.caseId().isPresent())) {
+      new BusinessAgenda(body, journal.entries(), history)
+          .at(meeting.get()).stream()
+              .flatMap(item -> item.caseId().stream())
+              .forEach(caseId -> cases.computeIfAbsent(caseId, id -> summary(id, now)));
+    }
+    return new BodyFile(body, journal.entries(), history, calendar, appointments, cases);
+  }
+
+  public BodyFile.CaseSummary summary(String caseId, java.time.Instant now) {
+    LoadedCase file = cases.load(caseId, now);
+    Assessment assessment = file.assessment();
+    return new BodyFile.CaseSummary(
+        assessment.facts(),
+        assessment.reviews().stream().collect(Collectors.toMap(r -> r.review(), r -> r.version())),
+        assessment.reviews().stream()
+            .collect(Collectors.toMap(r -> r.review(), r -> r.type().id())),
+        Engine.access(file.caseFile()).excluded().keySet(),
+        person -> Engine.mustDeclare(file.caseFile(), assessment, person));
+  }
+
+  /** Returns the people who have an email address. */
+  public Set<PersonId> reachablePeople() {
+    return reached;
+  }
+
+  /** Returns the registered webhooks. */
+  public List<WebhookRow> webhooks() {
+    return callbacks;
+  }
+
+  /** Returns the cover arranged for a person on a day. */
+  public Optional<CoverPeriod> cover(PersonId person, LocalDate day) {
+    return Optional.ofNullable(contactDetails.get(person))
+        .flatMap(PersonRow::cover)
+        .filter(coverPeriod -> coverPeriod.isActiveOn(day));
+  }
+
+  public Optional<String> telephone(PersonId person) {
+    return Optional.ofNullable(contactDetails.get(person)).flatMap(PersonRow::telephone);
+  }
+
+  /** Returns the people for whom the given person covers on a day. */
+  public Set<PersonId> coveredBy(PersonId person, LocalDate day) {
+    return coverByDay.computeIfAbsent(day, this::coveredOn).getOrDefault(person, Set.of());
+  }
+
+  private Map<PersonId, Set<PersonId>> coveredOn(LocalDate day) {
+    return contactDetails.keySet().stream()
+        .filter(absent -> cover(absent, day).isPresent())
+        .collect(
+            Collectors.groupingBy(
+                absent -> cover(absent, day).orElseThrow().by(), Collectors.toUnmodifiableSet()));
+  }
+
+  /** Clears the cached names after a name has been written. */
+  public void invalidateNames() {
+    names = Optional.empty();
+  }
+
+  public Map<String, String> names() {
+    if (names.isEmpty()) {
+      names = Optional.of(ReferenceDataCache.names(p, tx));
+    }
+    return names.get();
+  }
+}

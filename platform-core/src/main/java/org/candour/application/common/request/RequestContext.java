@@ -1,0 +1,127 @@
+package org.candour.application.common.request;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Store;
+import org.candour.domain.body.Body;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessDecision;
+import org.candour.engine.access.AccessProfile;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.meetings.MeetingStatus;
+
+/**
+ * The context of one request by a user with a role in a partnership, within one transaction.
+ *
+ * <p>All reads and writes of a case go through it. A case that the caller has no access to is
+ * indistinguishable from one that does not exist.
+ */
+public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, Instant now) {
+
+  public PartnershipId partnership() {
+    return caller.who().partnership();
+  }
+
+  public PersonId person() {
+    return caller.who().person();
+  }
+
+  /** Returns the caller's roles, as far as they determine access to cases. */
+  public AccessProfile accessProfile() {
+    return data.accessProfile(person(), now);
+  }
+
+  /** Returns the access log that records the reads of this request. */
+  public AccessLog accessLog() {
+    return new AccessLog(partnership(), tx, now);
+  }
+
+  /** Returns the current name of a body, or its id if the framework in force does not define it. */
+  public String bodyName(String body) {
+    return data.history()
+        .on(LondonTime.dayOf(now))
+        .flatMap(f -> f.body(body))
+        .map(Body::name)
+        .orElse(body);
+  }
+
+  /** A case that the caller has access to, in its current state. */
+  public record OpenedCase(
+      CaseRow row,
+      PartnershipData.Journal journal,
+      CaseFile caseFile,
+      Assessment assessment,
+      AccessDecision access,
+      List<CaseAccessRules.Declaration> undeclared) {
+
+    /**
+     * Returns the reasons that block any action in the case: one for each outstanding declaration.
+     */
+    public List<Reason> blockingReasons() {
+      return undeclared.stream()
+          .map(
+              first ->
+                  Reason.of(
+                          first.rule(),
+                          "You must make this declaration before you take part in the case: “"
+                              + first.name()
+                              + "”.")
+                      .withRemedy("Make the declaration on the case page."))
+          .toList();
+    }
+  }
+
+  public Optional<OpenedCase> open(String reference) {
+    return data.caseOf(reference).flatMap(this::open);
+  }
+
+  public Optional<OpenedCase> open(CaseRow row) {
+    LoadedCase file = data.cases().load(row, now);
+    AccessDecision access = file.accessOf(person());
+    return access.open()
+        ? Optional.of(
+            new OpenedCase(
+                row,
+                file.journal(),
+                file.caseFile(),
+                file.assessment(),
+                access,
+                Engine.outstandingDeclarations(file.caseFile(), file.assessment(), person())))
+        : Optional.empty();
+  }
+
+  /** Returns whether the caller has access to the case. */
+  public boolean hasAccess(String caseId) {
+    LoadedCase file = data.cases().load(caseId, now);
+    return file.accessOf(person()).open();
+  }
+
+  /** Whether they have access to the case of this id and read this review of it in full. */
+  public boolean reads(String caseId, String review) {
+    LoadedCase file = data.cases().load(caseId, now);
+    return hasAccess(caseId)
+        && Engine.visibility(file.caseFile(), file.assessment(), person()).reads(review);
+  }
+
+  /** Returns whether the caller has a conflict of interest in the case. */
+  public boolean isExcluded(String caseId) {
+    LoadedCase file = data.cases().load(caseId, now);
+    return Engine.access(file.caseFile()).excluded().containsKey(person());
+  }
+
+  /** Whether they read an agenda item's review in full, or receive its report. */
+  public boolean considers(MeetingStatus.ItemStanding item) {
+    LoadedCase file = data.cases().load(item.caseId(), now);
+    return hasAccess(item.caseId())
+        && Engine.visibility(file.caseFile(), file.assessment(), person())
+            .considers(item.review(), item.step());
+  }
+}

@@ -1,0 +1,82 @@
+package org.candour.application.common.request;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.Store;
+import org.candour.domain.body.Actor;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.framework.FrameworkHistory;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.EntryMetadata;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.Verdict;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+
+/**
+ * Appends entries that the engine does not validate, because they only record or complete a
+ * decision that is already authorised.
+ */
+public record ServiceEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+  /** Appends an entry, and updates its case's projections. */
+  public void append(String id, JournalEntry entry) {
+    new JournalWriter(p, tx, now)
+        .append(id, List.of(entry), data.journal(entry.subject(), id).head(), framework());
+    if (entry.subject().kind() == JournalSubject.Kind.CASE) {
+      data.cases().markChanged(id);
+      reproject(id, data.journal(entry.subject(), id));
+    }
+  }
+
+  /** Appends events in the service's own name. */
+  public void append(
+      JournalSubject subject, String id, PartnershipData.Journal journal, List<JournalEvent> what) {
+    List<JournalEntry> before = journal.entries();
+    Instant last = before.isEmpty() ? now : before.get(before.size() - 1).metadata().recorded();
+    Instant at = last.isAfter(now) ? last : now;
+    Framework framework = framework();
+    EntryMetadata metadata =
+        new EntryMetadata(
+            new AtInstant(at),
+            at,
+            Actor.SERVICE,
+            EntryBasis.ACT,
+            framework.version(),
+            data.calendar().version());
+    List<JournalEntry> entries = new ArrayList<>();
+    for (JournalEvent event : what) {
+      entries.add(
+          new JournalEntry(
+              subject, before.size() + entries.size() + 1L, metadata, event, Verdict.plain()));
+    }
+    new JournalWriter(p, tx, now).append(id, entries, journal.head(), framework);
+  }
+
+  /** Returns the version in force, or the first version if none is in force yet. */
+  public Framework framework() {
+    FrameworkHistory history = data.history();
+    return history.on(LondonTime.dayOf(now)).orElseGet(() -> history.versions().get(0));
+  }
+
+  /** Rebuilds a case's projections. */
+  public void reproject(String id, PartnershipData.Journal left) {
+    CaseFile caseFile = data.asCaseFile(id, left);
+    Assessment after = Engine.assess(caseFile, now, now);
+    new JournalWriter(p, tx, now)
+        .updateCase(
+            id,
+            after,
+            left.head(),
+            CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
+            caseFile.calendar());
+  }
+}

@@ -1,0 +1,49 @@
+package org.candour.application.common.store;
+
+import java.time.LocalDate;
+import java.util.Set;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.access.AccessProfile;
+
+/**
+ * Restricts a list to the cases that one person has access to on one day. Every case list requires
+ * a scope.
+ *
+ * @param everyCase whether the person has access to every case they are not excluded from
+ * @param parties the codes of the parties that the person belongs to, as defined by {@link
+ *     org.candour.engine.access.Parties}
+ * @param responsibleParty the codes under which they owe tasks. Of a review that they do not read
+ *     in full, a list shows only these deadlines
+ * @param mayBeExcluded false only if this transaction has found that no case excludes them
+ */
+public record AccessScope(
+    PersonId person,
+    boolean everyCase,
+    Set<String> parties,
+    LocalDate day,
+    Set<String> responsibleParty,
+    boolean mayBeExcluded) {
+  public AccessScope {
+    parties = Set.copyOf(parties);
+    responsibleParty = Set.copyOf(responsibleParty);
+  }
+
+  /** For a list that shows no deadlines. */
+  public AccessScope(PersonId person, boolean everyCase, Set<String> parties, LocalDate day) {
+    this(person, everyCase, parties, day, Set.of(), true);
+  }
+
+  public AccessScope owing(Set<String> codes) {
+    return new AccessScope(person, everyCase, parties, day, codes, mayBeExcluded);
+  }
+
+  /** Lets lists skip their check of each row. Use it only in a transaction that changes no case. */
+  public AccessScope excludedFromNoCase() {
+    return new AccessScope(person, everyCase, parties, day, responsibleParty, false);
+  }
+
+  public static AccessScope of(AccessProfile profile) {
+    return new AccessScope(
+        profile.person(), profile.everyCase().isPresent(), profile.parties(), profile.day());
+  }
+}

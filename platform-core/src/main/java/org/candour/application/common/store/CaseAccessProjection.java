@@ -1,0 +1,50 @@
+package org.candour.application.common.store;
+
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.access.Parties;
+import org.candour.engine.participants.AccessRecord;
+
+/**
+ * The access data of a case that list queries need.
+ *
+ * @param parties the parties to the case, each code once
+ * @param excluded the people with a conflict of interest in it
+ * @param waiting the people with a pending access request, and when each asked
+ */
+public record CaseAccessProjection(
+    List<PartyRow> parties, Set<PersonId> excluded, Map<PersonId, Instant> waiting) {
+  /**
+   * The code of a row that every case has. It also prefixes the rows of full readers, as {@code
+   * reads:review-1:post:chair}. A case without it is projected again at the next start.
+   */
+  public static final String READS = "reads:";
+
+  public CaseAccessProjection {
+    parties = List.copyOf(parties);
+    excluded = Set.copyOf(excluded);
+    waiting = Map.copyOf(waiting);
+  }
+
+  public static CaseAccessProjection of(Parties parties, AccessRecord record) {
+    Map<PersonId, Instant> waiting = new java.util.HashMap<>();
+    record.waiting().forEach((person, request) -> waiting.put(person, request.asked().start()));
+    Set<PartyRow> rows = new LinkedHashSet<>();
+    parties.all().forEach(party -> rows.add(new PartyRow(party.code(), party.until())));
+    rows.add(new PartyRow(READS, Optional.empty()));
+    parties
+        .readers()
+        .forEach(
+            (review, readers) ->
+                readers.forEach(
+                    party ->
+                        rows.add(
+                            new PartyRow(READS + review + ":" + party.code(), party.until()))));
+    return new CaseAccessProjection(List.copyOf(rows), parties.excluded(), waiting);
+  }
+}

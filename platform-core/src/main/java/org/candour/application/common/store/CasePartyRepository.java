@@ -1,0 +1,36 @@
+package org.candour.application.common.store;
+
+import java.util.List;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+
+/** The projection of who has access to each case and who is excluded from it. */
+public interface CasePartyRepository {
+  /** Replaces a case's access data, writing only the differences. */
+  void replace(PartnershipId partnership, String caseId, CaseAccessProjection projection);
+
+  /**
+   * Inserts the access data of a case created in this transaction, which has no existing rows to
+   * read.
+   */
+  void add(PartnershipId partnership, String caseId, CaseAccessProjection projection);
+
+  /**
+   * Returns a case's access data. Notifications about the case must not go to the people it
+   * excludes.
+   */
+  CaseAccessProjection of(PartnershipId partnership, String caseId);
+
+  /**
+   * Returns the ids of all cases, including ended ones, in which the person has a conflict of
+   * interest.
+   */
+  List<String> casesExcluding(PartnershipId partnership, PersonId person);
+
+  /** Returns the pending access requests in cases that the caller has access to, oldest first. */
+  List<AccessRequestRow> pendingAccessRequests(
+      PartnershipId partnership, AccessScope scope, int most);
+
+  /** Returns up to {@code most} cases whose parties have not been projected yet, oldest first. */
+  List<String> casesWithoutParties(PartnershipId partnership, int most);
+}

@@ -1,0 +1,43 @@
+package org.candour.application.common.store;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * The deadline projection: one row for each open obligation. A subject's rows are replaced as a
+ * set.
+ */
+public interface DueDateRepository {
+  /** Replaces a subject's deadlines, writing only the differences. */
+  void replace(PartnershipId partnership, String subject, List<DueRow> rows);
+
+  /**
+   * Inserts the deadlines of a subject created in this transaction, which has no existing rows to
+   * read.
+   */
+  void add(PartnershipId partnership, String subject, List<DueRow> rows);
+
+  /** Returns a subject's deadlines, soonest first. */
+  List<DueRow> of(PartnershipId partnership, String subject);
+
+  /** Counts the matching deadlines in cases that the caller has access to. */
+  long count(PartnershipId partnership, AccessScope scope, DueFilter filter);
+
+  /** Like {@link #count}, but stops at {@code most}. */
+  long countUpTo(PartnershipId partnership, AccessScope scope, DueFilter filter, long most);
+
+  /** The earliest deadline that the user may see in each of these cases, by case id. */
+  Map<String, Instant> earliest(PartnershipId partnership, AccessScope scope, List<String> caseIds);
+
+  /**
+   * Returns page {@code number} (from 1) of 25 deadlines with their case references, soonest first,
+   * in cases that the caller has access to.
+   */
+  List<DueItem> list(PartnershipId partnership, AccessScope scope, DueFilter filter, int number);
+
+  /** Like {@link #list}, but returns up to {@code most} deadlines from offset {@code offset}. */
+  List<DueItem> next(
+      PartnershipId partnership, AccessScope scope, DueFilter filter, long offset, int most);
+}

@@ -1,0 +1,54 @@
+package org.candour.application.common.store;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Criteria for listing deadlines: becoming overdue from {@code from} (inclusive) and before {@code
+ * before} (exclusive), owed by any of {@code owes}, and not in the state {@code not}. An empty
+ * optional is not applied; an empty {@code owes} set matches nothing.
+ */
+public record DueFilter(
+    Optional<Instant> from,
+    Optional<Instant> before,
+    Optional<Set<String>> responsibleParty,
+    Optional<String> not) {
+  public DueFilter {
+    responsibleParty = responsibleParty.map(Set::copyOf);
+  }
+
+  public static DueFilter all() {
+    return between(Optional.empty(), Optional.empty());
+  }
+
+  /** Matches deadlines from {@code from} (inclusive) to {@code before} (exclusive). */
+  public static DueFilter between(Optional<Instant> from, Optional<Instant> before) {
+    return new DueFilter(from, before, Optional.empty(), Optional.empty());
+  }
+
+  /**
+   * Matches deadlines that are overdue at {@code now}. A row's own instant counts as late. Missed
+   * targets are excluded.
+   */
+  public static DueFilter overdueAt(Instant now) {
+    return new DueFilter(
+        Optional.empty(),
+        Optional.of(now.plusNanos(1_000)),
+        Optional.empty(),
+        Optional.of(DueRow.AIM));
+  }
+
+  public static DueFilter dueBefore(Instant before) {
+    return between(Optional.empty(), Optional.of(before));
+  }
+
+  /** Returns a copy with this lower bound (inclusive). */
+  public DueFilter since(Instant moment) {
+    return new DueFilter(Optional.of(moment), before, responsibleParty, not);
+  }
+
+  public DueFilter owedBy(Set<String> owes) {
+    return new DueFilter(from, before, Optional.of(owes), not);
+  }
+}

@@ -1,0 +1,30 @@
+package org.candour.application.common.store;
+
+import java.util.Set;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+
+/** Tells the home page which of its lists to read. Most are empty for most users on most days. */
+public interface HomeListRepository {
+  /** A list that the home page reads only if it may have rows. */
+  enum HomeList {
+    /** The cases in which the person has a conflict of interest. */
+    EXCLUSIONS,
+    ACCESS_REQUESTS,
+    SUBMITTED_DRAFTS,
+    RETURNED_DRAFTS,
+    REPORT_TASKS,
+    COMMENT_TASKS,
+    DISCLOSURE_TASKS,
+    MINUTES,
+    RETURN_APPROVALS,
+    SETUP_TASKS,
+    FAILED_MESSAGES
+  }
+
+  /**
+   * Returns the lists that may have rows for a person, in one statement. It checks no permissions,
+   * so a list's own query may still find nothing.
+   */
+  Set<HomeList> withRows(PartnershipId partnership, PersonId person);
+}

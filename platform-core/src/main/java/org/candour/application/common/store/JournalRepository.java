@@ -1,0 +1,68 @@
+package org.candour.application.common.store;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** Stores the append-only journals, one for each subject. The caller computes the hash chain. */
+public interface JournalRepository {
+  /**
+   * Returns a subject's entries in sequence order, or none if the partnership has no such subject.
+   */
+  List<StoredEntry> of(PartnershipId partnership, String subject);
+
+  /** Returns the entries after a sequence number. */
+  List<StoredEntry> after(PartnershipId partnership, String subject, long place);
+
+  /** Returns up to {@code most} entries, newest first, skipping the {@code offset} most recent. */
+  List<StoredEntry> newest(PartnershipId partnership, String subject, int most, long offset);
+
+  /** Returns the entries of several subjects, ordered by subject and sequence number. */
+  List<StoredEntry> ofAll(PartnershipId partnership, Collection<String> subjects);
+
+  /**
+   * Appends an entry with the personal values it commits to. The framework and calendar versions it
+   * names must already be stored. Sequence number 1 starts the subject's journal.
+   *
+   * @throws WriteConflictException if the sequence number is already in use
+   */
+  default void append(PartnershipId partnership, StoredEntry entry, List<StoredValue> values) {
+    append(partnership, List.of(entry), values);
+  }
+
+  /** Appends several entries to one journal, in order, with all their personal values. */
+  void append(PartnershipId partnership, List<StoredEntry> entries, List<StoredValue> values);
+
+  /**
+   * Registers a subject if it is new, so that deadline rows can refer to it before its first entry.
+   *
+   * @param kind the kind of subject, as in its entries
+   */
+  void begin(PartnershipId partnership, String subject, String kind);
+
+  /**
+   * Returns the personal values that a subject's entries commit to, in sequence order, including
+   * erased ones.
+   */
+  List<StoredValue> values(PartnershipId partnership, String subject);
+
+  /** Returns the personal values of several subjects. */
+  List<StoredValue> valuesOfAll(PartnershipId partnership, Collection<String> subjects);
+
+  /** The bytes of personal values of each of these subjects that has any. */
+  Map<String, Long> valueSizes(PartnershipId partnership, Collection<String> subjects);
+
+  /**
+   * Permanently deletes a value and its salt. The entry and its commitment remain, so the chain
+   * still verifies. Returns true if there was anything to erase.
+   */
+  boolean erase(PartnershipId partnership, String subject, String value, Instant at);
+
+  /**
+   * Deletes the copies that any erasure in this journal invalidates: stored replies, saved forms
+   * and generated pack files. Returns the number of rows deleted.
+   */
+  int eraseCopies(PartnershipId partnership, String subject);
+}

@@ -1,0 +1,41 @@
+package org.candour.application.common.store;
+
+import java.util.Optional;
+import org.candour.domain.body.appointment.CoverPeriod;
+import org.candour.domain.tenancy.PersonId;
+
+/**
+ * A person's details in a partnership.
+ *
+ * @param address their work email address, if known
+ * @param telephone their telephone number as entered, if known
+ * @param cover who covers for them and for what period, which may already have ended
+ * @param account the account that they have moved to, if any
+ */
+public record PersonRow(
+    PersonId person,
+    String name,
+    Optional<String> address,
+    Optional<String> telephone,
+    Optional<CoverPeriod> cover,
+    Optional<PersonId> account) {
+  /** Creates a person who has not changed account. */
+  public PersonRow(
+      PersonId person,
+      String name,
+      Optional<String> address,
+      Optional<String> telephone,
+      Optional<CoverPeriod> cover) {
+    this(person, name, address, telephone, cover, Optional.empty());
+  }
+
+  /** Creates a person without a telephone number or cover. */
+  public PersonRow(PersonId person, String name, Optional<String> address) {
+    this(person, name, address, Optional.empty(), Optional.empty());
+  }
+
+  /** Creates a person without an email address. */
+  public PersonRow(PersonId person, String name) {
+    this(person, name, Optional.empty());
+  }
+}

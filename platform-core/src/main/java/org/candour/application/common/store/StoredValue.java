@@ -1,0 +1,23 @@
+package org.candour.application.common.store;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.proof.ByteString;
+
+/**
+ * A personal value that a journal entry commits to. Erasure removes its salt and content together.
+ */
+public record StoredValue(
+    String id,
+    String subject,
+    long place,
+    Optional<ByteString> salt,
+    Optional<ByteString> content,
+    Optional<Instant> erasedAt) {
+
+  public static StoredValue of(
+      String id, String subject, long place, ByteString salt, ByteString content) {
+    return new StoredValue(
+        id, subject, place, Optional.of(salt), Optional.of(content), Optional.empty());
+  }
+}

@@ -1,0 +1,75 @@
+package org.candour.application.common.store.actions;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.engine.assessment.ActionStatus.State;
+
+/**
+ * Criteria for listing actions. An empty criterion is not applied.
+ *
+ * @param type the type of review that the action came from
+ * @param states the states to include
+ * @param before matches actions due before this date
+ * @param theirs whether to include only actions assigned to the caller
+ * @param alternatives other filters, whose matches are listed too
+ */
+public record ActionFilter(
+    Optional<String> agency,
+    Optional<String> type,
+    Set<State> states,
+    Optional<LocalDate> before,
+    boolean theirs,
+    List<ActionFilter> alternatives) {
+  public ActionFilter {
+    states = Set.copyOf(states);
+    alternatives = List.copyOf(alternatives);
+  }
+
+  public ActionFilter(
+      Optional<String> agency,
+      Optional<String> type,
+      Set<State> states,
+      Optional<LocalDate> before,
+      boolean theirs) {
+    this(agency, type, states, before, theirs, List.of());
+  }
+
+  /** Returns a copy with these alternatives. */
+  public ActionFilter or(List<ActionFilter> others) {
+    return new ActionFilter(agency, type, states, before, theirs, others);
+  }
+
+  public static ActionFilter all() {
+    return new ActionFilter(
+        Optional.empty(), Optional.empty(), Set.of(State.values()), Optional.empty(), false);
+  }
+
+  /** Matches actions whose owner still has work to do. */
+  public static ActionFilter open() {
+    return all().in(State::isOpen);
+  }
+
+  public ActionFilter in(Predicate<State> condition) {
+    return new ActionFilter(
+        agency,
+        type,
+        Arrays.stream(State.values()).filter(condition).collect(Collectors.toSet()),
+        before,
+        theirs,
+        alternatives);
+  }
+
+  public ActionFilter before(LocalDate day) {
+    return new ActionFilter(agency, type, states, Optional.of(day), theirs, alternatives);
+  }
+
+  /** Returns a copy restricted to actions assigned to the caller. */
+  public ActionFilter assignedToCaller() {
+    return new ActionFilter(agency, type, states, before, true, alternatives);
+  }
+}

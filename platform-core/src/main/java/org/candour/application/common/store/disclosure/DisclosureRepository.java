@@ -1,0 +1,28 @@
+package org.candour.application.common.store.disclosure;
+
+import java.util.List;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** What the disclosure check searches, and what it leaves for people to do. It holds no text. */
+public interface DisclosureRepository {
+  /**
+   * An entry that someone has to check.
+   *
+   * @param subject the id of its journal
+   * @param caseId the case that its text matches; empty for a public meeting
+   * @param body the body, if the journal is a body's
+   * @param person who confirms the public meeting; empty for the business unit
+   */
+  record Task(String subject, long place, String caseId, String body, String person) {}
+
+  /** Returns every case and matter, without checking access. */
+  List<CaseRow> everyRecord(PartnershipId partnership);
+
+  /** Adds a task, unless it exists. */
+  void add(PartnershipId partnership, Task task);
+
+  void remove(PartnershipId partnership, Task task);
+
+  List<Task> tasks(PartnershipId partnership);
+}

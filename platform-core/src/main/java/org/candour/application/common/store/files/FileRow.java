@@ -1,0 +1,35 @@
+package org.candour.application.common.store.files;
+
+import java.util.Optional;
+import org.candour.proof.ByteString;
+
+/**
+ * The storage metadata of a file. Its type and name are in the entry that attached it.
+ *
+ * @param place the sequence number of that entry; empty until the file is attached
+ * @param key the file's own key, encrypted with the partnership's key; empty after erasure
+ * @param outside whether its chunks are in a store outside the database
+ * @param unreadable whether the service could not read its text
+ */
+public record FileRow(
+    String id,
+    Optional<Long> place,
+    Optional<ByteString> key,
+    int chunkCount,
+    boolean outside,
+    Scan scan,
+    boolean unreadable) {
+  /** After this many failed attempts, a file is not read again. */
+  public static final int MAX_FAILED_READS = 3;
+
+  /** The virus scan status. */
+  public enum Scan {
+    /** No scanner was configured when the file was uploaded. */
+    NONE,
+    /** The scan is pending, so the file cannot be opened. */
+    WAITS,
+    CLEAN,
+    /** Malware was found, so the file cannot be opened. */
+    HARMFUL
+  }
+}

@@ -1,0 +1,35 @@
+package org.candour.application.common.store.files;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/** Stores the text that was extracted from attachments, encrypted with each file's key. */
+public interface FileTextRepository {
+  /** A file with the entry that attached it. */
+  record Attached(String file, String subject, long place) {}
+
+  /** One encrypted text with the wrapped key of its file. */
+  record EncryptedText(String file, String subject, ByteString key, ByteString text) {}
+
+  /** The two forms in which a text is stored. */
+  enum Form {
+    /** Normalised for search. */
+    WORDS,
+    /** As it is in the file. */
+    CONTENT
+  }
+
+  /** Returns attachments that can be opened and whose text is not stored yet, newest first. */
+  List<Attached> unread(PartnershipId partnership, int most);
+
+  /** Stores a file's text, unless the file was erased. */
+  void put(PartnershipId partnership, String file, ByteString words, ByteString content);
+
+  /** Returns the normalised text of one file, if it is stored. */
+  Optional<EncryptedText> words(PartnershipId partnership, String file);
+
+  /** Returns the texts of the files whose ids come after the given one, in order. */
+  List<EncryptedText> after(PartnershipId partnership, Form form, String file, int most);
+}

@@ -1,0 +1,26 @@
+package org.candour.application.common.store.history;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.domain.tenancy.PartnershipId;
+
+/** Stores past reviews. It does not check access. */
+public interface HistoryRepository {
+  /** Adds or replaces reviews, each with all its items. */
+  void save(PartnershipId partnership, List<PastReview> reviews);
+
+  /** Returns every review, latest received first. */
+  List<PastReview> all(PartnershipId partnership);
+
+  /** The same without titles, wording, notes or sources, for counting. */
+  List<PastReview> withoutText(PartnershipId partnership);
+
+  /** Returns those received between two days, inclusive, without text. */
+  List<PastReview> receivedBetween(PartnershipId partnership, LocalDate first, LocalDate last);
+
+  Optional<PastReview> find(PartnershipId partnership, String id);
+
+  /** Deletes reviews with their items. */
+  void delete(PartnershipId partnership, List<String> ids);
+}

@@ -1,0 +1,28 @@
+package org.candour.application.common.store.notes;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.application.common.store.AccessScope;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+
+/** Stores private notes. No method returns a note to a user other than its author. */
+public interface NoteRepository {
+  /** Returns a person's notes in a case. */
+  List<OwnNoteRow> of(PartnershipId partnership, String subject, PersonId person);
+
+  /** Stores a note, replacing the previous one. An empty note deletes it. */
+  void put(PartnershipId partnership, OwnNoteRow note);
+
+  /**
+   * Returns up to {@code limit} of the caller's open personal tasks in cases they have access to,
+   * soonest first.
+   */
+  List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int limit);
+
+  /**
+   * Deletes the notes of people who have no role on or after this day, and returns the number
+   * deleted.
+   */
+  int deleteForLeavers(PartnershipId partnership, LocalDate day);
+}

@@ -1,0 +1,6 @@
+package org.candour.application.common.store.progress;
+
+import org.candour.domain.criteria.CaseSubject;
+
+/** An open task with the case that it belongs to. */
+public record OpenTaskItem(String caseId, String reference, CaseSubject about, OpenTaskRow row) {}

@@ -1,0 +1,58 @@
+package org.candour.application.common.store.progress;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.ReviewTimeliness;
+
+/**
+ * The projected progress of one review. All its text comes from the framework.
+ *
+ * @param urgentAt the earliest of its due dates; far in the future if it has none
+ * @param stage the name of the current stage; empty if there is none
+ * @param outcome the id of the option decided; empty until there is a decision
+ * @param returnsRequested the number of agencies in the latest request for returns
+ * @param phaseName the framework's name for what the review has become; empty if it has none
+ */
+public record ReviewProgressRow(
+    String review,
+    String type,
+    Phase phase,
+    Instant urgentAt,
+    String stage,
+    String outcome,
+    String outcomeName,
+    int returnsRequested,
+    int returnsReceived,
+    Optional<ClockSnapshot> clock,
+    Optional<ReviewTimeliness> timeliness,
+    String phaseName) {
+
+  /**
+   * The broad position of a review. The home page ranks each phase separately, so that long-overdue
+   * tasks cannot crowd out a decision that is due this week.
+   */
+  public enum Phase {
+    /** Undecided, or still on a clock that counts days. */
+    INITIAL,
+    /** Decided, with steps outstanding. */
+    FOLLOW_UP,
+    COMPLETED
+  }
+
+  /** Returns the stage as a list shows it. */
+  public String stageLabel() {
+    if (phase == Phase.COMPLETED) {
+      return "Completed";
+    }
+    if (!stage.isEmpty()) {
+      return stage;
+    }
+    return outcome.isEmpty() ? "In progress" : "Decided";
+  }
+
+  /** Returns what a list calls the review: its phase, or else the name of its type. */
+  public String nameOr(String typeName) {
+    return phaseName.isEmpty() ? typeName : phaseName;
+  }
+}

@@ -1,5 +1,0 @@
-/** Queries and letters for those who contact the family and practitioners of a case. */
-@NullMarked
-package org.candour.application.contacts;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The documents of a review: their versions, templates and rounds of comments. */
-@NullMarked
-package org.candour.application.documents;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Lists everything that is stored, previews an erasure and erases chosen items. */
-@NullMarked
-package org.candour.application.erasure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Counts reviews and actions for one reader, for the overview and for reports. */
-@NullMarked
-package org.candour.application.figures;
-
-import org.jspecify.annotations.NullMarked;

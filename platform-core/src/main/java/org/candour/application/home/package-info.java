@@ -1,5 +1,0 @@
-/** Assembles each role's home page from the projections. */
-@NullMarked
-package org.candour.application.home;
-
-import org.jspecify.annotations.NullMarked;

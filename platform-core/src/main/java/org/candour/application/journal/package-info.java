@@ -1,5 +1,0 @@
-/** Serialisation of journal entries, with personal values stored separately. */
-@NullMarked
-package org.candour.application.journal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Matters: work that is about no person, and the registers that list it. */
-@NullMarked
-package org.candour.application.matters;
-
-import org.jspecify.annotations.NullMarked;

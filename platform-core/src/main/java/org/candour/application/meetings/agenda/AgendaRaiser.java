@@ -1,0 +1,185 @@
+package org.candour.application.meetings.agenda;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.Ids;
+import org.candour.domain.body.AgendaItem;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.BusinessEvent.ItemRaised;
+import org.candour.domain.journal.DecisionEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepItems;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.engine.validation.Proposal;
+
+/** Puts a case or matter on a body's next agenda, in the transaction that changed the case. */
+public record AgendaRaiser(CommandContext context) {
+
+  /** Lists the case under each standing item whose step the new entries complete. */
+  public void listCompletedSteps(
+      String caseId, Assessment assessment, List<JournalEntry> journal, int appended) {
+    for (Constitution body : context.caller().framework().bodies().values()) {
+      for (AgendaItem item : body.agenda().items()) {
+        if (item.lists().stream()
+            .anyMatch(listing -> isCompleted(listing, assessment, journal, appended))) {
+          raise(body.body().id(), caseId, item.name(), Optional.of(item.id()));
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns an action whose check found no change to the body that answers for the review's plan.
+   */
+  public void listUnchangedResults(
+      String caseId, Assessment assessment, List<JournalEntry> appended) {
+    for (JournalEntry entry : appended) {
+      if (entry.effective()
+          && entry.what() instanceof ActionPlanEvent.ImpactChecked check
+          && check.result() == ActionPlanEvent.ImpactChecked.Result.UNCHANGED) {
+        assessment
+            .plan()
+            .action(check.action())
+            .ifPresent(
+                action ->
+                    assessment
+                        .review(action.review())
+                        .flatMap(review -> bodyOfPlan(review.type()))
+                        .filter(body -> context.caller().framework().body(body).isPresent())
+                        .ifPresent(
+                            body ->
+                                raise(
+                                    body,
+                                    caseId,
+                                    "Practice unchanged after "
+                                        + action
+                                            .recommendation()
+                                            .orElse(action.action())
+                                            .replace('-', ' '),
+                                    Optional.empty())));
+      }
+    }
+  }
+
+  /** Prefers the body that reconsiders unchanged results, then the one that agrees the plan. */
+  private static Optional<String> bodyOfPlan(ReviewType type) {
+    return Stream.<Predicate<StepItems>>of(
+            items -> items.isFor(StepItems.ForEach.UNCHANGED_RESULT),
+            items -> items.fills(StepItems.Makes.ACTIONS),
+            StepItems::makesPlan)
+        .flatMap(wanted -> type.steps().stream().filter(step -> wanted.test(step.items())))
+        .flatMap(
+            step ->
+                step.owner() instanceof Owner.OfBody owner
+                    ? Stream.of(owner.body())
+                    : Stream.empty())
+        .findFirst();
+  }
+
+  /** A decision that awaited confirmation counts when it is confirmed. */
+  private static boolean isCompleted(
+      AgendaItem.Listing listing, Assessment assessment, List<JournalEntry> journal, int appended) {
+    Set<String> reviews =
+        assessment.reviews().stream()
+            .filter(review -> review.type().id().equals(listing.review()))
+            .map(ReviewStatus::review)
+            .collect(Collectors.toSet());
+    return !reviews.isEmpty()
+        && completions(listing, reviews, journal)
+            > completions(listing, reviews, journal.subList(0, journal.size() - appended));
+  }
+
+  private static long completions(
+      AgendaItem.Listing listing, Set<String> reviews, List<JournalEntry> journal) {
+    return KnownEntry.upTo(Instant.MAX, journal).stream()
+        .filter(KnownEntry::isActive)
+        .flatMap(entry -> completion(entry.what()).stream())
+        .filter(done -> reviews.contains(done.review()) && done.step().equals(listing.step()))
+        .filter(done -> listing.outcome().isEmpty() || listing.outcome().equals(done.outcome()))
+        .count();
+  }
+
+  private record Completion(String review, String step, Optional<String> outcome) {}
+
+  private static Optional<Completion> completion(JournalEvent event) {
+    if (event instanceof ProgressEvent.StepDone done) {
+      return Optional.of(new Completion(done.review(), done.step(), done.answer()));
+    } else if (event instanceof DecisionEvent.DecisionMade made) {
+      return Optional.of(new Completion(made.review(), made.step(), Optional.of(made.option())));
+    } else if (event instanceof DecisionEvent.DisagreementSettled settled) {
+      return Optional.of(
+          new Completion(settled.review(), settled.step(), Optional.of(settled.option())));
+    }
+    return event instanceof DecisionEvent.EndorsementGiven given
+        ? Optional.of(new Completion(given.review(), given.step(), Optional.of(given.outcome())))
+        : Optional.empty();
+  }
+
+  /**
+   * Raises an item about a case, unless the same one has yet to be taken. Every member of the body
+   * reads the title, so it must not quote the case.
+   */
+  private void raise(String body, String caseId, String title, Optional<String> standing) {
+    String subject = Ids.ofBody(body);
+    PartnershipData.Journal journal = context.data().journal(JournalSubject.ofBody(body), subject);
+    BodyFile bodyFile = context.data().bodyFile(body, journal, Optional.empty(), context.now());
+    BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
+    boolean pending =
+        agenda.all().stream()
+            .filter(item -> item.caseId().equals(Optional.of(caseId)) && !item.isTaken())
+            .filter(item -> item.details().title().equals(title))
+            .anyMatch(
+                item ->
+                    item.meeting()
+                        .flatMap(agenda::startOf)
+                        .map(start -> start.last().isAfter(context.now()))
+                        .orElse(true));
+    if (pending) {
+      return;
+    }
+    Map<String, Value> answers = Map.of(BusinessEvent.TITLE, new Value.Text(title));
+    JournalEvent raised =
+        new ItemRaised(
+            Optional.empty(),
+            Ids.next(context.now()),
+            Optional.empty(),
+            false,
+            Optional.of(caseId),
+            standing,
+            Optional.empty(),
+            answers);
+    // The item is raised now, whenever the step is reported to have happened.
+    Proposal proposal =
+        new CommandContext(context.request(), CommandOptions.now()).proposal(List.of(raised));
+    context
+        .writer()
+        .append(
+            subject,
+            CommandContext.requireAccepted(
+                Engine.validate(bodyFile, proposal.notBefore(journal.entries()))),
+            journal.head(),
+            context.caller().framework());
+  }
+}

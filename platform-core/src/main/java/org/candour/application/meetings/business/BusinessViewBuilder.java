@@ -1,0 +1,133 @@
+package org.candour.application.meetings.business;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.domain.journal.BusinessEvent.ItemActionsAgreed;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.BusinessItem;
+import org.candour.engine.meetings.BusinessSitting;
+import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.Authority;
+
+/** Builds the {@link BusinessView} for a user. */
+public record BusinessViewBuilder(RequestContext request) {
+
+  /**
+   * Returns empty if there is no such meeting, or the caller has no part in the body's meetings.
+   */
+  public Optional<BusinessView> of(String body, String meeting) {
+    return of(body, meeting, request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)));
+  }
+
+  Optional<BusinessView> of(String body, String meeting, PartnershipData.Journal journal) {
+    if (!reads(body)) {
+      return Optional.empty();
+    }
+    BodyFile bodyFile = request.data().bodyFile(body, journal, Optional.of(meeting), request.now());
+    return Engine.assess(bodyFile, meeting, request.now())
+        .map(status -> of(bodyFile, status, JournalWriter.tag(journal.head()).hex()));
+  }
+
+  /** Builds the view of a journal that is already loaded. The caller has checked the access. */
+  public BusinessView of(BodyFile bodyFile, MeetingStatus meeting, String tag) {
+    BusinessAgenda agenda = BusinessAgenda.of(bodyFile);
+    List<BusinessItem> all = agenda.at(meeting.meeting());
+    List<BusinessView.Item> items =
+        all.stream().filter(this::isVisible).map(item -> item(bodyFile, meeting, item)).toList();
+    boolean contributes =
+        !request.caller().closed()
+            && !meeting.cancelled()
+            && MeetingRecorders.includes(request.person(), meeting.body(), authority());
+    return new BusinessView(
+        request.caller(),
+        meeting.only(Set.of()),
+        BusinessSitting.rules(bodyFile, meeting),
+        items,
+        all.size() - items.size(),
+        agenda.questions(meeting.meeting()),
+        agenda.stream(meeting.meeting()),
+        agenda.publication(meeting.meeting()).map(entry -> entry.metadata().recorded()),
+        contributes
+            && (request.caller().inBusinessUnit()
+                || meeting.chair().equals(Optional.of(request.person()))),
+        contributes,
+        request.data().names(),
+        request.now(),
+        tag);
+  }
+
+  boolean reads(String body) {
+    return request.caller().scrutineer()
+        || MeetingRecorders.includes(request.person(), body, authority());
+  }
+
+  Authority authority() {
+    return Authority.at(request.now(), request.data().history(), request.data().appointments());
+  }
+
+  boolean isVisible(BusinessItem item) {
+    return item.caseId().filter(request::isExcluded).isEmpty();
+  }
+
+  Optional<BusinessView.CaseLink> link(BusinessItem item) {
+    return item.caseId()
+        .flatMap(id -> request.tx().cases().byId(request.partnership(), id))
+        .map(row -> new BusinessView.CaseLink(row.reference(), request.hasAccess(row.id())));
+  }
+
+  private BusinessView.Item item(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
+    ItemRecord record = new ItemRecord(bodyFile, meeting, item);
+    // After the meeting, votes are entered against the attendance at the end of its day.
+    Instant endOfDay = new OnDate(meeting.startsAt().day()).last();
+    return new BusinessView.Item(
+        item,
+        link(item),
+        record.origin(),
+        record.status(),
+        BusinessSitting.of(
+            bodyFile, meeting, item, endOfDay.isBefore(request.now()) ? endOfDay : request.now()),
+        record.motions(),
+        record.outcome(),
+        item.events(ItemActionsAgreed.class).stream().flatMap(this::actions).toList());
+  }
+
+  /** The actions are the body's own, so its members read them without access to the matter. */
+  private Stream<BusinessView.Action> actions(ItemActionsAgreed agreed) {
+    Assessment matter = request.data().cases().load(agreed.caseId(), request.now()).assessment();
+    return matter.plan().actions().stream()
+        .filter(action -> agreed.actions().contains(action.action()))
+        .map(
+            action ->
+                new BusinessView.Action(
+                    matter.reference().orElse(""),
+                    action.action(),
+                    action.what().words(),
+                    FrameworkNames.agency(request.caller().framework(), action.agency())
+                        + action
+                            .person()
+                            .map(
+                                person ->
+                                    ", "
+                                        + request
+                                            .data()
+                                            .names()
+                                            .getOrDefault(person.value(), person.value()))
+                            .orElse(""),
+                    action.by(),
+                    action.state().words()));
+  }
+}

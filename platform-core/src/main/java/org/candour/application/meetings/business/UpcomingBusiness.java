@@ -1,0 +1,79 @@
+package org.candour.application.meetings.business;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.domain.framework.Constitution;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.meetings.MeetingRecorders;
+
+/**
+ * The items that a body has yet to take. Members see all of them; others see those that they
+ * raised.
+ *
+ * @param mayRaise whether the viewer may raise an item for the next meeting
+ */
+public record UpcomingBusiness(
+    Caller caller, Constitution rules, List<Line> items, boolean mayRaise) {
+
+  /**
+   * An item.
+   *
+   * @param meeting its meeting; empty until one is booked
+   * @param opens whether the viewer can open the meeting's business
+   */
+  public record Line(
+      String item,
+      String title,
+      Optional<String> reference,
+      Optional<String> meeting,
+      Optional<EventTime> startsAt,
+      boolean opens) {}
+
+  static Optional<UpcomingBusiness> of(RequestContext request, String body) {
+    return Optional.ofNullable(request.caller().framework().bodies().get(body))
+        .map(rules -> of(request, rules));
+  }
+
+  private static UpcomingBusiness of(RequestContext request, Constitution rules) {
+    String body = rules.body().id();
+    BusinessViewBuilder views = new BusinessViewBuilder(request);
+    boolean reads = views.reads(body);
+    BusinessAgenda agenda =
+        new BusinessAgenda(
+            body,
+            request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries(),
+            request.data().history());
+    List<Line> lines =
+        agenda.all().stream()
+            .filter(
+                item ->
+                    !item.isTaken()
+                        && (item.standing().isEmpty() || item.carriedFrom().isPresent()))
+            .filter(item -> (reads || item.wasRaisedBy(request.person())) && views.isVisible(item))
+            .map(
+                item ->
+                    new Line(
+                        item.id(),
+                        reads
+                            ? item.details().title()
+                            : BusinessEvent.text(
+                                item.raised().orElseThrow().what(), BusinessEvent.TITLE),
+                        views.link(item).map(BusinessView.CaseLink::reference),
+                        item.meeting(),
+                        item.meeting().flatMap(agenda::startOf),
+                        reads))
+            .toList();
+    return new UpcomingBusiness(
+        request.caller(),
+        rules,
+        lines,
+        !request.caller().closed()
+            && MeetingRecorders.mayRaiseItems(request.person(), views.authority()));
+  }
+}

@@ -1,0 +1,225 @@
+package org.candour.application.meetings.minutes;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.WriteConflictException;
+import org.candour.application.common.store.minutes.DraftMinutesRepository;
+import org.candour.application.common.store.minutes.MinutesTextRow;
+import org.candour.application.meetings.BodyJournal;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.MailKind;
+import org.candour.application.messaging.mail.MinutesMailRenderer;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MinutesEvent.MinutesAnswered;
+import org.candour.domain.journal.MinutesEvent.MinutesSent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.MinutesStatus.Submission;
+import org.candour.engine.retention.RetentionStatus;
+import org.candour.proof.ByteString;
+
+/** Handles the commands that edit, send, confirm or return minutes, each in one transaction. */
+record MinutesCommandHandler(CommandContext context, String body, String meeting) {
+
+  private MinutesViewBuilder views() {
+    return new MinutesViewBuilder(context.request(), body, meeting);
+  }
+
+  private String subject() {
+    return Ids.ofBody(body);
+  }
+
+  void execute(MinutesCommand command) {
+    if (command instanceof MinutesCommand.WriteMinutes writeMinutes) {
+      write(writeMinutes);
+    } else if (command instanceof MinutesCommand.SendMinutes sendMinutes) {
+      send(sendMinutes);
+    } else {
+      answer((MinutesCommand.AnswerMinutes) command);
+    }
+  }
+
+  private static RollbackException refused(Reason reason) {
+    return new RollbackException(new Outcome.Refused<>(List.of(reason)));
+  }
+
+  private static RollbackException notFound() {
+    return new RollbackException(new Outcome.NotFound<>("minutes"));
+  }
+
+  /**
+   * Saves a part with optimistic locking, so that a colleague's concurrent edit is never silently
+   * overwritten.
+   */
+  private void write(MinutesCommand.WriteMinutes writeMinutes) {
+    MinutesView view =
+        views()
+            .of(Optional.of(views().status().confirmed().size() + 1))
+            .filter(MinutesView::writes)
+            .orElseThrow(MinutesCommandHandler::notFound);
+    MinutesPart part =
+        view.part(writeMinutes.part())
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity("part", "That section is not in these minutes.")
+                            .withRemedy("Select a section of the minutes.")));
+    new Field("text", "Notes", Optional.empty(), FieldKind.NARRATIVE, List.of(), true)
+        .validate(new Value.Text(writeMinutes.text()))
+        .ifPresent(
+            wrong -> {
+              throw refused(wrong);
+            });
+    refuseIfCaseErased(part.id());
+    if (!part.versionTag().equals(writeMinutes.seen())) {
+      throw new RollbackException(new Outcome.Changed<>(view));
+    }
+    int number =
+        Optional.ofNullable(views().texts().get(part.id())).map(MinutesTextRow::number).orElse(0);
+    MinutesTextRow row =
+        new MinutesTextRow(
+            body,
+            meeting,
+            part.id(),
+            number + 1,
+            context.person(),
+            context.now(),
+            ByteString.utf8(writeMinutes.text().strip()));
+    if (!context.tx().repository(DraftMinutesRepository.class).put(context.partnership(), row)) {
+      throw new WriteConflictException(
+          "this part of the minutes", new IllegalStateException("written before"));
+    }
+  }
+
+  /** Retention has finished with an erased case, so it would never reach a new note about it. */
+  private void refuseIfCaseErased(String part) {
+    for (JournalEntry entry :
+        context.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
+      if (entry.what() instanceof AgendaEvent.ItemListed item
+          && item.item().equals(part)
+          && RetentionStatus.ended(
+                  context.data().cases().load(item.caseId(), context.now()).journal().entries())
+              .isPresent()) {
+        throw refused(
+            Reason.integrity(
+                "part", "This case has been erased, so you cannot add notes about it."));
+      }
+    }
+  }
+
+  private void send(MinutesCommand.SendMinutes sendMinutes) {
+    MinutesGenerator generator =
+        MinutesGenerator.of(context.request(), body, meeting, Optional.empty())
+            .orElseThrow(MinutesCommandHandler::notFound);
+    PersonId chair =
+        sendMinutes
+            .chair()
+            .or(() -> MinutesViewBuilder.chairs(generator, context.now()).stream().findFirst())
+            .orElseThrow(
+                () ->
+                    refused(
+                        Reason.integrity(
+                                "chair", "There is no chair or member to confirm these minutes.")
+                            .withRemedy("Record the attendance and the chair first.")));
+    Map<String, MinutesTextRow> rows = views().texts();
+    Map<String, String> texts = new HashMap<>(MinutesViewBuilder.lastSentTexts(views().status()));
+    rows.forEach((part, row) -> texts.put(part, row.content().utf8()));
+    Map<String, Value> answers = new HashMap<>();
+    texts.forEach(
+        (part, text) -> {
+          if (!text.isBlank()) {
+            answers.put(part, new Value.Text(text));
+          }
+        });
+    // An empty note records that a standing item was in the draft, so that the chair gets it too.
+    generator.business().agenda().stream()
+        .filter(item -> !item.item().isTouched())
+        .forEach(item -> answers.putIfAbsent(item.item().id(), new Value.Text("")));
+    JournalEntry entry =
+        new BodyJournal(context, body).add(meeting, new MinutesSent(meeting, chair, answers));
+    rows.keySet()
+        .forEach(
+            part ->
+                context
+                    .tx()
+                    .repository(DraftMinutesRepository.class)
+                    .remove(context.partnership(), body, meeting, part));
+    assignTo(Optional.of(chair), entry);
+  }
+
+  private void requireReadable() {
+    Optional<MinutesView> unread =
+        views().of(Optional.empty()).filter(view -> view.confirms() && !view.readEnough());
+    if (unread.isPresent()) {
+      List<String> undeclared = unread.get().undeclared();
+      throw refused(
+          Reason.integrity("minutes", "You cannot confirm minutes that you cannot read in full.")
+              .withRemedy(
+                  undeclared.isEmpty()
+                      ? "Return them, so that the business unit can send them to another member."
+                      : "Declare any interests in " + Sentence.and(undeclared) + " first."));
+    }
+  }
+
+  private void answer(MinutesCommand.AnswerMinutes answerMinutes) {
+    if (answerMinutes.confirms()) {
+      requireReadable();
+    }
+    Optional<Submission> sent =
+        views().status().waiting().filter(waiting -> waiting.place() == answerMinutes.place());
+    String hash =
+        sent.flatMap(
+                waiting ->
+                    context.tx().journals().of(context.partnership(), subject()).stream()
+                        .filter(entry -> entry.place() == waiting.place())
+                        .findFirst())
+            .map(StoredEntry::hash)
+            .map(ByteString::hex)
+            .orElse("");
+    JournalEntry entry =
+        new BodyJournal(context, body)
+            .add(
+                meeting,
+                new MinutesAnswered(
+                    meeting,
+                    answerMinutes.place(),
+                    hash,
+                    answerMinutes.confirms(),
+                    answerMinutes.reason().isBlank()
+                        ? Map.of()
+                        : Map.of(MinutesAnswered.REASON, new Value.Text(answerMinutes.reason()))));
+    assignTo(sent.filter(waiting -> !answerMinutes.confirms()).map(Submission::by), entry);
+    if (answerMinutes.confirms()) {
+      new MinutedDuties(context, body, meeting).complete();
+    }
+  }
+
+  /** Puts the minutes on the person's work list and notifies them by email. */
+  private void assignTo(Optional<PersonId> person, JournalEntry entry) {
+    context
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .assignTo(context.partnership(), body, meeting, person);
+    MailEnqueuer.of(context.request())
+        .enqueue(
+            person.filter(who -> !who.equals(context.person())).stream().toList(),
+            MailKind.YOURS,
+            subject(),
+            MinutesMailRenderer.outboxKey(body, meeting),
+            Long.toString(entry.place()));
+  }
+}

@@ -1,0 +1,190 @@
+package org.candour.application.meetings.minutes;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.application.meetings.business.BusinessPassages;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.business.BusinessViewBuilder;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent;
+import org.candour.domain.journal.MeetingEvent.MeetingCalled;
+import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.Invitees.Invitee;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.meetings.MinutesConfirmers;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Generates the parts of a meeting's minutes from the journals, as known at an instant.
+ *
+ * <p>The text is not stored separately, so an erasure in a case also applies to its minutes.
+ *
+ * @param knownAt the instant; empty for now
+ */
+record MinutesGenerator(
+    RequestContext request, BodyFile bodyFile, MeetingStatus meeting, Optional<Instant> knownAt) {
+  private static final String MEETING = "meeting";
+  private static final String ATTENDANCE = "attendance";
+  private static final String QUESTIONS = "public-questions";
+  private static final String OTHER = "other-business";
+
+  /**
+   * The id of the part about the next meeting. It keeps what was known when the minutes were sent.
+   */
+  static final String NEXT = "next-meeting";
+
+  /**
+   * A visible part of the minutes.
+   *
+   * @param caseId the case it concerns; empty if none
+   */
+  record Part(String id, String title, Optional<String> caseId, List<Passage> says) {}
+
+  static Optional<MinutesGenerator> of(
+      RequestContext request, String body, String meeting, Optional<Instant> knownAt) {
+    PartnershipData.Journal whole =
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    PartnershipData.Journal known =
+        new PartnershipData.Journal(
+            whole.entries().stream()
+                .filter(
+                    entry ->
+                        knownAt.map(at -> !entry.metadata().recorded().isAfter(at)).orElse(true))
+                .toList(),
+            whole.head());
+    BodyFile bodyFile = request.data().bodyFile(body, known, Optional.of(meeting), request.now());
+    return Engine.assess(bodyFile, meeting, request.now())
+        .filter(status -> !status.cancelled())
+        .map(status -> new MinutesGenerator(request, bodyFile, status, knownAt));
+  }
+
+  /** Returns the parts the caller may read, in order. Items of inaccessible cases are omitted. */
+  List<Part> parts() {
+    List<Part> parts = new ArrayList<>();
+    parts.add(part(MEETING, "Meeting details", held()));
+    parts.add(part(ATTENDANCE, "Attendance", attendance()));
+    BusinessView business = business();
+    BusinessPassages passages = new BusinessPassages(business);
+    if (!business.questions().isEmpty()) {
+      parts.add(part(QUESTIONS, "Questions from the public", passages.questions()));
+    }
+    business
+        .agenda()
+        .forEach(item -> parts.add(part(item.item().id(), item.title(), passages.minutes(item))));
+    new MinutesItemGenerator(this).all().forEach(parts::add);
+    parts.add(part(OTHER, "Any other business", List.of()));
+    parts.add(part(NEXT, "Next meeting", List.of(new Passage.Words(next()))));
+    return parts;
+  }
+
+  BusinessView business() {
+    return new BusinessViewBuilder(request).of(bodyFile, meeting, "");
+  }
+
+  private static Part part(String id, String title, List<Passage> says) {
+    return new Part(id, title, Optional.empty(), says);
+  }
+
+  String name(PersonId person) {
+    return request.data().names().getOrDefault(person.value(), person.value());
+  }
+
+  String names(Stream<PersonId> people) {
+    return people.map(this::name).distinct().collect(Collectors.joining(", "));
+  }
+
+  /** Returns everyone who was present at any time. */
+  List<Attendee> attended() {
+    return Stream.concat(meeting.present().stream(), meeting.left().stream()).toList();
+  }
+
+  private List<Passage> held() {
+    List<PersonId> chaired = new MinutesConfirmers(bodyFile, meeting).chaired();
+    return List.of(
+        new Passage.Answer("Date and time", meeting.startsAt().words()),
+        new Passage.Answer("Format", meeting.mode() == MeetingMode.REMOTE ? "Online" : "In person"),
+        new Passage.Answer("Chair", chaired.isEmpty() ? "Not recorded" : names(chaired.stream())));
+  }
+
+  private List<Passage> attendance() {
+    List<Passage> says = new ArrayList<>();
+    List<List<String>> rows =
+        attended().stream()
+            .map(attendee -> List.of(name(attendee.person()), attendee.shownAs(), as(attendee)))
+            .distinct()
+            .toList();
+    says.add(
+        rows.isEmpty()
+            ? new Passage.Words("No attendance was recorded.")
+            : new Passage.Table(
+                "Attendance", List.of("Name", "Representing", "Attended as"), rows));
+    List<String> apologies =
+        new Invitees(bodyFile, meeting)
+            .all().stream()
+                .filter(Invitee::apologises)
+                .filter(
+                    invitee ->
+                        attended().stream().noneMatch(a -> a.person().equals(invitee.person())))
+                .map(this::apology)
+                .toList();
+    if (!apologies.isEmpty()) {
+      says.add(new Passage.Answer("Apologies", String.join("\n", apologies)));
+    }
+    return says;
+  }
+
+  private static String as(Attendee attendee) {
+    String as = attendee.as().words().replaceFirst("^an? ", "");
+    return Character.toUpperCase(as.charAt(0))
+        + as.substring(1)
+        + (attendee.mode() == MeetingMode.REMOTE ? ", online" : "");
+  }
+
+  private String apology(Invitee invitee) {
+    return name(invitee.person())
+        + (invitee.seats().isEmpty() ? "" : " (" + String.join("; ", invitee.seats()) + ")")
+        + invitee
+            .said()
+            .flatMap(MeetingEvent.MeetingAnswered::deputy)
+            .map(deputy -> ", represented by " + name(deputy))
+            .orElse("");
+  }
+
+  /** Describes the first meeting scheduled after this one. */
+  private String next() {
+    Map<String, EventTime> set = new LinkedHashMap<>();
+    for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {
+      if (known.isActive() && known.what() instanceof MeetingCalled meetingCalled) {
+        set.put(meetingCalled.meeting(), meetingCalled.startsAt());
+      } else if (known.isActive() && known.what() instanceof MeetingMoved meetingMoved) {
+        set.put(meetingMoved.meeting(), meetingMoved.startsAt());
+      } else if (known.isActive() && known.what() instanceof MeetingCalledOff meetingCalledOff) {
+        set.remove(meetingCalledOff.meeting());
+      }
+    }
+    return set.values().stream()
+        .filter(when -> when.start().isAfter(meeting.startsAt().start()))
+        .min(Comparator.comparing(EventTime::start))
+        .map(when -> when.words())
+        .orElse("To be confirmed");
+  }
+}

@@ -1,0 +1,168 @@
+package org.candour.application.meetings.minutes;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.common.request.RequestContext;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.AgendaEvent.InterestDeclared;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.MeetingStatus.ItemStanding;
+import org.candour.engine.text.FormattedAnswer;
+import org.candour.engine.text.FormattedEntry;
+import org.candour.engine.validation.KnownEntry;
+
+/** Generates the minutes of each agenda item whose case the reader can access. */
+record MinutesItemGenerator(MinutesGenerator of) {
+
+  List<MinutesGenerator.Part> all() {
+    Set<String> reviews = new HashSet<>();
+    List<MinutesGenerator.Part> parts = new ArrayList<>();
+    for (ItemStanding item : of.meeting().items()) {
+      view(item)
+          .map(
+              view ->
+                  new MinutesGenerator.Part(
+                      item.item(),
+                      "Case "
+                          + view.reference()
+                          + ": "
+                          + view.words().step(item.review(), item.step()),
+                      Optional.of(item.caseId()),
+                      passages(item, view, reviews.add(item.caseId() + "/" + item.review()))))
+          .ifPresent(parts::add);
+    }
+    return parts;
+  }
+
+  /** Returns empty if the reader must make a declaration first or may not see the step yet. */
+  private Optional<CaseView> view(ItemStanding item) {
+    RequestContext request = of.request();
+    return request
+        .tx()
+        .cases()
+        .byId(request.partnership(), item.caseId())
+        .flatMap(request::open)
+        .map(opened -> new CaseViewBuilder(request).ofCase(opened, Optional.empty()))
+        .filter(view -> view.toDeclare().isEmpty() && request.considers(item))
+        .filter(
+            view ->
+                view.unseen().stream()
+                    .noneMatch(
+                        u ->
+                            u.review().equals(item.review()) && u.step().id().equals(item.step())));
+  }
+
+  /**
+   * Describes the item's outcome.
+   *
+   * @param first whether this is the first item about its review, so that the review's actions are
+   *     listed only once
+   */
+  private List<Passage> passages(ItemStanding item, CaseView view, boolean first) {
+    List<Passage> says = new ArrayList<>();
+    String aside = of.names(stoodAside(item));
+    if (!aside.isEmpty()) {
+      says.add(new Passage.Answer("Declared an interest and withdrew", aside));
+    }
+    List<KnownEntry> known =
+        KnownEntry.upTo(of.knownAt().orElse(Instant.MAX), view.history()).stream()
+            .filter(entry -> !entry.withdrawn())
+            .toList();
+    List<KnownEntry> decided =
+        known.stream()
+            .filter(
+                entry ->
+                    entry
+                        .what()
+                        .basedOnSitting()
+                        .filter(sitting -> isOf(item, sitting))
+                        .isPresent())
+            .toList();
+    decided.forEach(entry -> says.addAll(passages(entry, view)));
+    if (decided.isEmpty()) {
+      says.add(new Passage.Words("No decision was made."));
+    }
+    List<List<String>> actions =
+        first ? known.stream().flatMap(entry -> action(entry, item, view)).toList() : List.of();
+    if (!actions.isEmpty()) {
+      says.add(
+          new Passage.Table(
+              "Actions agreed in case " + view.reference(),
+              List.of("Action", "Owner", "Due date"),
+              actions));
+    }
+    return says;
+  }
+
+  private Stream<PersonId> stoodAside(ItemStanding item) {
+    BodyFile.CaseSummary summary = of.bodyFile().cases().get(item.caseId());
+    Set<PersonId> kept = summary == null ? Set.of() : summary.excluded();
+    return Stream.concat(
+        KnownEntry.upTo(Instant.MAX, of.bodyFile().journal()).stream()
+            .filter(KnownEntry::isActive)
+            .filter(
+                k ->
+                    k.what() instanceof InterestDeclared interestDeclared
+                        && interestDeclared.item().equals(item.item()))
+            .map(k -> ((InterestDeclared) k.what()).person()),
+        of.attended().stream().map(Attendee::person).filter(kept::contains));
+  }
+
+  private boolean isOf(ItemStanding item, Sitting sitting) {
+    return sitting.meeting().equals(of.meeting().meeting()) && sitting.item().equals(item.item());
+  }
+
+  private static List<Passage> passages(KnownEntry known, CaseView view) {
+    JournalEntry as = known.entry();
+    FormattedEntry words =
+        view.words()
+            .of(
+                new JournalEntry(
+                    as.subject(), as.place(), as.metadata(), known.what(), as.verdict()));
+    List<Passage> says = new ArrayList<>();
+    says.add(
+        new Passage.Answer(
+            words.title(),
+            String.join("\n", words.says())
+                + (known.hasEffect()
+                    ? ""
+                    : "\nThis was reported afterwards and has not taken effect.")));
+    for (FormattedAnswer answer : words.answers()) {
+      says.add(new Passage.Answer(answer.label(), answer.answer()));
+    }
+    return says;
+  }
+
+  /**
+   * Returns a table row if the entry is an action agreed in the item's review on the day of the
+   * meeting.
+   */
+  private Stream<List<String>> action(KnownEntry known, ItemStanding item, CaseView view) {
+    return known.hasEffect()
+            && known.what() instanceof ActionAgreed actionAgreed
+            && actionAgreed.review().equals(item.review())
+            && known.happened().day().equals(of.meeting().startsAt().day())
+        ? Stream.of(
+            List.of(
+                Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.TEXT))
+                    .map(text -> text.words())
+                    .orElse(""),
+                view.framework().register().agencyName(actionAgreed.agency())
+                    + actionAgreed.person().map(person -> ", " + of.name(person)).orElse(""),
+                LondonTime.format(actionAgreed.by())))
+        : Stream.empty();
+  }
+}

@@ -1,0 +1,93 @@
+package org.candour.application.meetings.minutes;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.minutes.DraftMinutesRepository;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.engine.meetings.MinutesStatus;
+
+/** Commands and queries on meeting minutes. */
+public record MinutesService(CommandRunner runner, QueryRunner queries) {
+
+  /**
+   * Returns a meeting's minutes as the caller may read them.
+   *
+   * @param version the version; if empty, the newest available to the caller
+   */
+  public Optional<MinutesView> view(
+      TenantUser user, String body, String meeting, Optional<Integer> version) {
+    return queries.find(
+        user,
+        ReadKind.MEETING,
+        request -> new MinutesViewBuilder(request, body, meeting).viewAndLog(version));
+  }
+
+  /** Returns the minutes that await the caller. */
+  public List<MinutesView.Waiting> waiting(TenantUser user) {
+    return queries.read(user, MinutesService::waiting).orElse(List.of());
+  }
+
+  /** The same, within a request. */
+  public static List<MinutesView.Waiting> waiting(RequestContext request) {
+    return request
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .assignedTo(request.partnership(), request.person())
+        .stream()
+        .map(row -> waiting(request, row))
+        .toList();
+  }
+
+  private static MinutesView.Waiting waiting(RequestContext request, MeetingRow row) {
+    return new MinutesView.Waiting(
+        row.body(),
+        request.bodyName(row.body()),
+        row.meeting(),
+        row.starts(),
+        MinutesStatus.in(
+                row.meeting(),
+                request
+                    .data()
+                    .withoutPersonalValues(
+                        JournalSubject.ofBody(row.body()), Ids.ofBody(row.body())))
+            .waiting()
+            .isEmpty());
+  }
+
+  /** Edits, sends, confirms or returns the minutes. */
+  public Outcome<MinutesView> execute(
+      TenantUser user,
+      String body,
+      String meeting,
+      MinutesCommand command,
+      CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(body + "/" + meeting),
+        context -> {
+          new MinutesCommandHandler(context, body, meeting).execute(command);
+          return new CommandRunner.Written<>(
+              new MinutesViewBuilder(context.request(), body, meeting)
+                  .of(Optional.empty())
+                  .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("minutes"))),
+              meeting);
+        },
+        where ->
+            view(user, body, where, Optional.empty())
+                .<Outcome<MinutesView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("minutes")));
+  }
+}

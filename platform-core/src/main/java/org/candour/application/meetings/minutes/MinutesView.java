@@ -1,0 +1,102 @@
+package org.candour.application.meetings.minutes;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.time.EventTime;
+import org.candour.proof.ByteString;
+
+/**
+ * A meeting's minutes as shown to a user.
+ *
+ * @param version the version number, from 1; 0 if none is available to the viewer
+ * @param confirmed the number of confirmed versions
+ * @param sent the recipient and outcome; empty if the minutes have not been sent
+ * @param back the reason they were returned, while they are being revised; otherwise empty
+ * @param leftOut the number of items omitted because the viewer cannot access their cases
+ * @param writes whether the viewer may edit the minutes
+ * @param confirms whether the minutes await the viewer's confirmation
+ * @param chairs the people who may confirm the minutes, if the viewer may send them
+ * @param undeclared the references of the cases omitted until the viewer declares their interests
+ * @param readEnough whether the viewer is shown enough of the minutes to confirm them
+ */
+public record MinutesView(
+    Caller caller,
+    String body,
+    String bodyName,
+    String meeting,
+    EventTime startsAt,
+    int version,
+    int confirmed,
+    State state,
+    Optional<Sending> sent,
+    String back,
+    List<MinutesPart> parts,
+    int leftOut,
+    boolean writes,
+    boolean confirms,
+    List<Person> chairs,
+    List<String> undeclared,
+    boolean readEnough) {
+  public MinutesView {
+    parts = List.copyOf(parts);
+    chairs = List.copyOf(chairs);
+    undeclared = List.copyOf(undeclared);
+  }
+
+  /** The status of the minutes. */
+  public enum State {
+    /** Nothing is available to read yet. */
+    NONE,
+    /** Being drafted by the business unit. */
+    DRAFT,
+    /** Awaiting confirmation by the meeting's chair. */
+    SENT,
+    CONFIRMED
+  }
+
+  /**
+   * The sending of minutes for confirmation.
+   *
+   * @param place the sequence number of the entry in the body's journal that sent them
+   * @param chair the name of the person who confirms them
+   * @param confirmed when they were confirmed
+   * @param hash the hash of that entry once confirmed; empty until then
+   */
+  public record Sending(
+      long place, Instant at, String chair, Optional<Instant> confirmed, String hash) {}
+
+  /** A person with their display name. */
+  public record Person(String id, String name) {}
+
+  /**
+   * Minutes that await a user.
+   *
+   * @param back whether they were returned for changes, rather than awaiting confirmation
+   */
+  public record Waiting(
+      String body, String bodyName, String meeting, EventTime startsAt, boolean back) {}
+
+  /**
+   * Returns a version tag that changes whenever the minutes are edited, sent, confirmed or
+   * returned.
+   */
+  public String tag() {
+    StringBuilder all = new StringBuilder(state + " " + version);
+    sent.ifPresent(sending -> all.append(' ').append(sending.place()));
+    parts.forEach(part -> all.append(' ').append(part.versionTag()));
+    return ByteString.utf8(all.toString()).sha256().hex().substring(0, MinutesPart.TAG_LENGTH);
+  }
+
+  /** Returns whether the viewer may erase any of the notes. */
+  public boolean erases() {
+    return caller.inBusinessUnit()
+        && sent.isPresent()
+        && parts.stream().anyMatch(MinutesPart::kept);
+  }
+
+  public Optional<MinutesPart> part(String id) {
+    return parts.stream().filter(part -> part.id().equals(id)).findFirst();
+  }
+}

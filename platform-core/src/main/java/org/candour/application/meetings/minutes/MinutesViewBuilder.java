@@ -1,0 +1,301 @@
+package org.candour.application.meetings.minutes;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.minutes.DraftMinutesRepository;
+import org.candour.application.common.store.minutes.MinutesTextRow;
+import org.candour.application.meetings.business.BusinessView;
+import org.candour.application.meetings.minutes.MinutesView.State;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.meetings.BusinessItem;
+import org.candour.engine.meetings.MeetingRecorders;
+import org.candour.engine.meetings.MinutesConfirmers;
+import org.candour.engine.meetings.MinutesStatus;
+import org.candour.engine.meetings.MinutesStatus.ChairResponse;
+import org.candour.engine.meetings.MinutesStatus.Submission;
+import org.candour.engine.validation.Authority;
+
+/** Builds the {@link MinutesView} for a user. */
+record MinutesViewBuilder(RequestContext request, String body, String meeting) {
+
+  /**
+   * Returns the minutes to those who administer the body's meetings and to the scrutineer.
+   * Unconfirmed minutes are visible only to the business unit and the person who confirms them.
+   *
+   * @param version the version; if empty, the newest available to the caller
+   */
+  Optional<MinutesView> of(Optional<Integer> version) {
+    Authority authority =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    return request.caller().scrutineer()
+            || MeetingRecorders.includes(request.person(), body, authority)
+        ? MinutesGenerator.of(request, body, meeting, Optional.empty())
+            .flatMap(generator -> of(generator, status(), version))
+        : Optional.empty();
+  }
+
+  MinutesStatus status() {
+    PartnershipData.Journal journal =
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+    return MinutesStatus.in(meeting, journal.entries());
+  }
+
+  private Optional<MinutesView> of(
+      MinutesGenerator generator, MinutesStatus minutes, Optional<Integer> version) {
+    List<Submission> confirmed = minutes.confirmed();
+    int next = confirmed.size() + 1;
+    boolean begun = !request.now().isBefore(generator.meeting().startsAt().start());
+    Optional<Submission> submission =
+        minutes.waiting().filter(sent -> sent.chair().equals(request.person()));
+    boolean opensNext = submission.isPresent() || (request.caller().inBusinessUnit() && begun);
+    boolean comes =
+        confirmed.isEmpty()
+            || !minutes.last().map(Submission::isConfirmed).orElse(false)
+            || !texts().isEmpty();
+    int wanted = version.orElse(opensNext && comes ? next : confirmed.size());
+    if (version.isPresent() && (wanted < 1 || wanted > next || (wanted == next && !opensNext))) {
+      return Optional.empty();
+    }
+    if (wanted == 0) {
+      return Optional.of(
+          view(generator, 0, 0, State.NONE, Optional.empty(), Optional.empty(), List.of()));
+    }
+    if (wanted < next) {
+      Submission sent = confirmed.get(wanted - 1);
+      return Optional.of(asSent(generator, wanted, next - 1, State.CONFIRMED, sent));
+    }
+    return Optional.of(
+        submission
+            .map(sent -> asSent(generator, wanted, next - 1, State.SENT, sent))
+            .orElseGet(() -> draft(generator, wanted, minutes)));
+  }
+
+  /** Returns the minutes as sent to the chair, with any later corrections to the journal. */
+  private MinutesView asSent(
+      MinutesGenerator generator, int version, int confirmed, State state, Submission sent) {
+    Map<String, MinutesGenerator.Part> now =
+        generator.parts().stream()
+            .collect(Collectors.toMap(MinutesGenerator.Part::id, part -> part));
+    Optional<MinutesGenerator> then =
+        MinutesGenerator.of(request, body, meeting, Optional.of(sent.at()));
+    // Minutes that were sent without a standing item must not gain it afterwards.
+    Set<String> untaken =
+        then.stream()
+            .flatMap(known -> known.business().items().stream())
+            .map(BusinessView.Item::item)
+            .filter(item -> !item.isTouched() && !sent.texts().containsKey(item.id()))
+            .map(BusinessItem::id)
+            .collect(Collectors.toSet());
+    List<MinutesPart> parts =
+        then.map(MinutesGenerator::parts).orElse(List.of()).stream()
+            .filter(part -> !untaken.contains(part.id()))
+            .map(part -> asSent(part, Optional.ofNullable(now.get(part.id())), sent))
+            .toList();
+    return view(generator, version, confirmed, state, Optional.of(sent), Optional.empty(), parts);
+  }
+
+  private static MinutesPart asSent(
+      MinutesGenerator.Part part, Optional<MinutesGenerator.Part> now, Submission sent) {
+    Value text = sent.texts().getOrDefault(part.id(), new Value.Text("")).open();
+    return new MinutesPart(
+        part.id(),
+        part.title(),
+        part.says(),
+        now.map(MinutesGenerator.Part::says)
+            .filter(says -> !part.id().equals(MinutesGenerator.NEXT) && !says.equals(part.says()))
+            .orElse(List.of()),
+        text.words(),
+        "",
+        text instanceof Value.Text && !text.words().isEmpty());
+  }
+
+  private MinutesView draft(MinutesGenerator generator, int version, MinutesStatus minutes) {
+    Map<String, MinutesTextRow> rows = texts();
+    Map<String, String> before = lastSentTexts(minutes);
+    List<MinutesPart> parts =
+        generator.parts().stream()
+            .map(
+                part -> {
+                  Optional<MinutesTextRow> row = Optional.ofNullable(rows.get(part.id()));
+                  return new MinutesPart(
+                      part.id(),
+                      part.title(),
+                      part.says(),
+                      List.of(),
+                      row.map(minutesTextRow -> minutesTextRow.content().utf8())
+                          .orElse(before.getOrDefault(part.id(), "")),
+                      row.map(minutesTextRow -> generator.name(minutesTextRow.person())).orElse(""),
+                      row.isEmpty() && before.containsKey(part.id()));
+                })
+            .toList();
+    Optional<Submission> waiting = minutes.waiting();
+    return view(
+        generator,
+        version,
+        version - 1,
+        waiting.isPresent() ? State.SENT : State.DRAFT,
+        waiting,
+        minutes
+            .last()
+            .flatMap(Submission::answer)
+            .filter(chairResponse -> !chairResponse.confirmed()),
+        parts);
+  }
+
+  Map<String, MinutesTextRow> texts() {
+    return request
+        .tx()
+        .repository(DraftMinutesRepository.class)
+        .of(request.partnership(), body, meeting)
+        .stream()
+        .collect(Collectors.toMap(MinutesTextRow::part, row -> row));
+  }
+
+  /** Returns the notes as last sent, without those erased since. */
+  static Map<String, String> lastSentTexts(MinutesStatus minutes) {
+    Map<String, String> before = new HashMap<>();
+    minutes
+        .last()
+        .map(Submission::texts)
+        .orElse(Map.of())
+        .forEach(
+            (part, value) -> {
+              if (value.open() instanceof Value.Text text && !text.text().isEmpty()) {
+                before.put(part, text.text());
+              }
+            });
+    return before;
+  }
+
+  private MinutesView view(
+      MinutesGenerator generator,
+      int version,
+      int confirmed,
+      State state,
+      Optional<Submission> sent,
+      Optional<ChairResponse> back,
+      List<MinutesPart> parts) {
+    boolean writes =
+        version > confirmed
+            && request.caller().inBusinessUnit()
+            && !request.caller().closed()
+            && !awaitsCaller(sent, state);
+    int leftOut =
+        version == 0 ? 0 : leftOut(generator, parts.stream().map(MinutesPart::id).toList());
+    List<String> undeclared = leftOut == 0 ? List.of() : undeclared(generator);
+    return new MinutesView(
+        request.caller(),
+        body,
+        generator.meeting().bodyName(),
+        meeting,
+        generator.meeting().startsAt(),
+        version,
+        confirmed,
+        state,
+        sent.map(submission -> sending(submission, generator)),
+        back.map(answer -> comment(answer, generator)).orElse(""),
+        parts,
+        leftOut,
+        writes,
+        awaitsCaller(sent, state),
+        writes ? chairs(generator) : List.of(),
+        undeclared,
+        leftOut == 0
+            || (undeclared.isEmpty()
+                && leftOut
+                    < generator.meeting().items().size()
+                        + generator.business().items().size()
+                        + generator.business().hidden()
+                && everyMemberHasAConflict(generator)));
+  }
+
+  private List<String> undeclared(MinutesGenerator generator) {
+    return generator.meeting().items().stream()
+        .filter(item -> request.considers(item))
+        .flatMap(item -> request.tx().cases().byId(request.partnership(), item.caseId()).stream())
+        .filter(
+            row -> request.open(row).filter(opened -> !opened.undeclared().isEmpty()).isPresent())
+        .map(CaseRow::reference)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The minutes could then never be confirmed, so the chair confirms the items that they can read.
+   */
+  private boolean everyMemberHasAConflict(MinutesGenerator generator) {
+    return !new MinutesConfirmers(generator.bodyFile(), generator.meeting())
+        .anyWithoutConflict(request.now());
+  }
+
+  /** A comment can be about any case on the agenda, so reading it needs access to all of them. */
+  private String comment(ChairResponse answer, MinutesGenerator generator) {
+    if (answer.reason().isEmpty()) {
+      return "The chair’s comment has been erased.";
+    }
+    return leftOut(generator, generator.parts().stream().map(MinutesGenerator.Part::id).toList())
+            == 0
+        ? answer.reason()
+        : "You cannot see the chair’s comment because it may be about a case that you cannot see.";
+  }
+
+  private boolean awaitsCaller(Optional<Submission> sent, State state) {
+    return state == State.SENT
+        && sent.filter(submission -> submission.chair().equals(request.person())).isPresent();
+  }
+
+  private static int leftOut(MinutesGenerator generator, List<String> parts) {
+    return (int)
+            generator.meeting().items().stream()
+                .filter(item -> !parts.contains(item.item()))
+                .count()
+        + generator.business().hidden();
+  }
+
+  private static MinutesView.Sending sending(Submission sent, MinutesGenerator generator) {
+    Optional<ChairResponse> confirmed = sent.answer().filter(ChairResponse::confirmed);
+    return new MinutesView.Sending(
+        sent.place(),
+        sent.at(),
+        generator.name(sent.chair()),
+        confirmed.map(ChairResponse::at),
+        confirmed.map(ChairResponse::hash).orElse(""));
+  }
+
+  private List<MinutesView.Person> chairs(MinutesGenerator generator) {
+    return chairs(generator, request.now()).stream()
+        .map(person -> new MinutesView.Person(person.value(), generator.name(person)))
+        .toList();
+  }
+
+  static List<PersonId> chairs(MinutesGenerator generator, Instant now) {
+    return new MinutesConfirmers(generator.bodyFile(), generator.meeting()).at(now);
+  }
+
+  /** Returns the view and logs an access for each case shown. */
+  Optional<MinutesView> viewAndLog(Optional<Integer> version) {
+    Optional<MinutesView> view = of(version);
+    view.ifPresent(
+        minutesView ->
+            MinutesGenerator.of(request, body, meeting, Optional.empty()).stream()
+                .flatMap(generator -> generator.meeting().items().stream())
+                .filter(item -> minutesView.part(item.item()).isPresent())
+                .map(item -> item.caseId())
+                .distinct()
+                .forEach(
+                    id -> request.accessLog().logAccess(request.caller(), ReadKind.MEETING, id)));
+    return view;
+  }
+}

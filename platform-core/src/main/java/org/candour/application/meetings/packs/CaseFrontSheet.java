@@ -1,0 +1,279 @@
+package org.candour.application.meetings.packs;
+
+import java.text.BreakIterator;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.Incident;
+import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.pdf.FrontSection;
+import org.candour.document.pdf.FrontSection.Line;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Sex;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.progress.ReviewProgress;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * One review's part of a front sheet: the person, the incident, the decision, the returns and any
+ * parallel proceedings.
+ *
+ * @param view the case as it was known when the pack was created, limited to what the reader may
+ *     see
+ * @param decision the decision on the meeting's agenda; empty for the pack of a review
+ * @param readable the parts of the review that the reader may read in full, which are the only
+ *     answers quoted
+ */
+record CaseFrontSheet(
+    CaseView view,
+    ReviewStatus review,
+    Instant made,
+    Optional<String> decision,
+    List<PackedPart> readable) {
+  private static final Pattern SAFETY =
+      Pattern.compile("(immediate|present|current)-safety|(child|children|adult)-safe|safe-now");
+
+  private static final Pattern PROCEEDINGS =
+      Pattern.compile(
+          "parallel-.*|(.*-)?proceedings|(police|criminal)-investigation|inquest|family-court");
+
+  private static final String NOT_RECORDED = "Not recorded";
+  private static final int LONGEST_QUOTATION = 400;
+  private static final int MAX_HOUSEHOLD = 10;
+
+  /**
+   * Returns the sections.
+   *
+   * @param places the position of each part of this pack, by its key
+   */
+  List<FrontSection> sections(Map<String, Place> places) {
+    List<KnownEntry> entries =
+        KnownEntry.upTo(made, view.history()).stream().filter(KnownEntry::isActive).toList();
+    List<FrontSection> sections = new ArrayList<>();
+    sections.add(person());
+    sections.add(incident(entries));
+    sections.add(decisionRequired());
+    sections.addAll(returns(entries, places));
+    List<Line> proceedings = answers(entries, PROCEEDINGS);
+    sections.add(
+        new FrontSection(
+            "Parallel proceedings",
+            false,
+            proceedings.isEmpty()
+                ? List.of(new Line("Police, coroner or family court", NOT_RECORDED))
+                : proceedings));
+    return sections;
+  }
+
+  private FrontSection person() {
+    FamilyMember person = view.family().subject();
+    List<Line> lines = new ArrayList<>();
+    person.otherNames().ifPresent(names -> lines.add(new Line("Also known as", shortened(names))));
+    lines.add(
+        new Line(
+            person.isUnborn() ? "Expected date of birth" : "Date of birth",
+            person.born().map(born -> born.words() + age(person)).orElse(NOT_RECORDED)));
+    lines.add(new Line("Sex", person.sex().map(Sex::label).orElse(NOT_RECORDED)));
+    lines.add(new Line("Ethnicity", person.ethnicity().orElse(NOT_RECORDED)));
+    lines.add(new Line("Reference", view.reference() + ", " + review.type().name()));
+    lines.add(new Line("Household", relatives(true).orElse(NOT_RECORDED)));
+    relatives(false).ifPresent(others -> lines.add(new Line("Other family", others)));
+    return new FrontSection(person.displayName(), true, lines);
+  }
+
+  private String age(FamilyMember person) {
+    return person
+        .ageOn(LondonTime.dayOf(made))
+        .map(age -> (person.hasDied() ? " (died aged " : " (age ") + age + ")")
+        .orElse("");
+  }
+
+  private Optional<String> relatives(boolean inHousehold) {
+    List<String> members =
+        view.family().relatives().stream()
+            .filter(member -> member.inHousehold() == inHousehold)
+            .map(view.family()::nameWithRelationship)
+            .toList();
+    int more = members.size() - MAX_HOUSEHOLD;
+    return members.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            members.stream().limit(MAX_HOUSEHOLD).collect(Collectors.joining(", "))
+                + (more > 0 ? ", and " + more + " more" : ""));
+  }
+
+  private FrontSection incident(List<KnownEntry> entries) {
+    Incident incident = new Incident(view.assessment().facts());
+    List<Line> lines = new ArrayList<>();
+    lines.add(
+        new Line(
+            incident.harm().map(harm -> "Date of " + harm.toLowerCase(Locale.UK)).orElse("Date"),
+            incident.date().map(LondonTime::format).orElse(NOT_RECORDED)));
+    lines.add(new Line("Referral received", review.opened().words()));
+    quotable(entries)
+        .filter(entry -> entry.what() instanceof ReviewOpened)
+        .findFirst()
+        .flatMap(referral -> Incident.account(view, review, referral.what().answers()))
+        .ifPresent(
+            account ->
+                lines.add(
+                    new Line(
+                        account.question().isEmpty() ? "What happened" : account.question(),
+                        twoSentences(account.text()))));
+    lines.add(
+        new Line(
+            "Present safety",
+            answers(entries, SAFETY).stream()
+                .reduce((earlier, later) -> later)
+                .map(Line::text)
+                .orElse(NOT_RECORDED)));
+    return new FrontSection("Incident", false, lines);
+  }
+
+  private FrontSection decisionRequired() {
+    List<Line> lines = new ArrayList<>();
+    lines.add(
+        new Line(
+            "Decision required",
+            decision
+                .or(
+                    () ->
+                        ReviewOutcome.mainDecisions(review.type()).stream()
+                            .flatMap(step -> review.step(step.id()).stream())
+                            .filter(step -> !step.isDone())
+                            .map(step -> step.step().name())
+                            .findFirst())
+                .orElse("None at present")));
+    ReviewProgress.of(review, made)
+        .clock()
+        .ifPresent(clock -> lines.add(new Line(clock.caption(), LondonTime.format(clock.due()))));
+    return new FrontSection("Decision", false, lines);
+  }
+
+  private List<FrontSection> returns(List<KnownEntry> entries, Map<String, Place> places) {
+    List<StepStatus> steps =
+        review.steps().stream()
+            .filter(step -> step.step() instanceof Step.Obligation)
+            .filter(step -> review.type().asksForReturn(step.step()))
+            .filter(step -> step.state() != StepStatus.State.WAITS && !step.agencies().isEmpty())
+            .toList();
+    if (steps.isEmpty()) {
+      return List.of();
+    }
+    return steps.stream()
+        .map(
+            step ->
+                new FrontSection(
+                    steps.size() == 1 ? "Returns" : "Returns: " + step.step().name(),
+                    false,
+                    step.agencies().stream()
+                        .map(agency -> returnOf(step, agency, entries, places))
+                        .sorted(
+                            Comparator.comparing((Line line) -> !line.warning())
+                                .thenComparing(Line::label))
+                        .toList()))
+        .toList();
+  }
+
+  private Line returnOf(
+      StepStatus step, String agency, List<KnownEntry> entries, Map<String, Place> places) {
+    String name = FrameworkNames.agency(view.framework(), agency);
+    String answer = step.byAgency().get(agency);
+    if (answer == null) {
+      return new Line(name, "Not received", true);
+    }
+    if (step.step() instanceof Step.Obligation duty && duty.isNilReturn(answer)) {
+      return new Line(name, "Nil return");
+    }
+    return new Line(
+        name,
+        entries.stream()
+            .filter(
+                entry ->
+                    entry.what() instanceof StepDone done
+                        && done.review().equals(review.review())
+                        && done.step().equals(step.step().id())
+                        && done.agency().equals(Optional.of(agency)))
+            .reduce((earlier, later) -> later)
+            .flatMap(this::partOf)
+            .map(part -> places.get(part.key()))
+            .map(place -> "Received, page " + place.first())
+            .orElse("Received"));
+  }
+
+  private Optional<PackedPart> partOf(KnownEntry entry) {
+    String key = view.id() + "/" + entry.place();
+    return readable.stream()
+        .filter(part -> part.key().equals(key) || part.key().startsWith(key + "."))
+        .findFirst();
+  }
+
+  private Stream<KnownEntry> quotable(List<KnownEntry> entries) {
+    return entries.stream().filter(entry -> partOf(entry).isPresent());
+  }
+
+  /** Returns the facts and then the answers whose ids match, oldest first. */
+  private List<Line> answers(List<KnownEntry> entries, Pattern id) {
+    List<Line> lines = new ArrayList<>();
+    for (Field fact : view.framework().facts().values()) {
+      add(fact, id, view.assessment().facts().of(fact.id()), lines);
+    }
+    for (KnownEntry entry : quotable(entries).toList()) {
+      String step = entry.what() instanceof StepDone done ? done.step() : Paper.REFERRAL;
+      for (PathwayQuestion question : Paper.asks(step, review.type())) {
+        Value value = entry.what().answers().get(question.field().id());
+        add(question.field(), id, value == null ? new Value.NotKnown() : value.open(), lines);
+      }
+    }
+    return lines.stream().distinct().toList();
+  }
+
+  private static void add(Field field, Pattern id, Value value, List<Line> lines) {
+    if (id.matcher(field.id()).matches()
+        && !(value instanceof Value.NotKnown || value instanceof Value.Erased)) {
+      lines.add(new Line(field.label(), twoSentences(field.words(value))));
+    }
+  }
+
+  private static String twoSentences(String answer) {
+    String text = answer.replaceAll("[\\s\\p{Cc}]+", " ").strip();
+    BreakIterator sentences = BreakIterator.getSentenceInstance(Locale.UK);
+    sentences.setText(text);
+    int end = 0;
+    for (int found = 0; found < 2 && end < text.length(); ) {
+      end = sentences.following(end);
+      found += text.substring(0, end).matches(".*\\b(Mr|Mrs|Ms|Dr|St|[A-Z])\\. ") ? 0 : 1;
+    }
+    return end < text.length() && end <= LONGEST_QUOTATION
+        ? text.substring(0, end) + "…"
+        : shortened(text);
+  }
+
+  private static String shortened(String text) {
+    if (text.length() <= LONGEST_QUOTATION) {
+      return text;
+    }
+    int space = text.lastIndexOf(' ', LONGEST_QUOTATION);
+    return text.substring(0, space > 0 ? space : text.offsetByCodePoints(0, LONGEST_QUOTATION / 2))
+        + "…";
+  }
+}

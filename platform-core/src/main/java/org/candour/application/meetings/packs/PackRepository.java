@@ -1,0 +1,47 @@
+package org.candour.application.meetings.packs;
+
+import java.time.Instant;
+import java.util.List;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/** Stores packs and the files generated from them. */
+public interface PackRepository {
+  /**
+   * Creates a pack.
+   *
+   * @throws org.candour.application.common.store.WriteConflictException if its number is already in
+   *     use
+   */
+  void begin(PartnershipId partnership, PackRow pack);
+
+  /** Returns the packs of a review or meeting, in order. */
+  List<PackRow> of(PartnershipId partnership, String subject, String about);
+
+  /** Stores a pack's layout, which is then immutable. Returns false if it is already set. */
+  boolean saveLayout(PartnershipId partnership, String pack, ByteString layout);
+
+  /** Records when a pack was sent. Returns false if it had already been sent. */
+  boolean markSent(PartnershipId partnership, String pack, Instant at);
+
+  /** Requests a file of a pack. A copy that is already queued or generated is left unchanged. */
+  void requestCopy(PartnershipId partnership, PackCopyRow copy);
+
+  /** Returns a pack's files, most recently requested first. */
+  List<PackCopyRow> copies(PartnershipId partnership, String pack);
+
+  /** Returns the packs with a file waiting to be generated, oldest request first. */
+  List<PackRow> waiting(PartnershipId partnership, int most);
+
+  /** Saves the progress of generation. */
+  void saveProgress(PartnershipId partnership, PackCopyRow copy, int done, int parts, int percent);
+
+  /**
+   * Records that generation succeeded or failed. Returns false if data has been erased since the
+   * request, in which case the file must be discarded.
+   *
+   * @param requested the row as requested
+   * @param finished the row in its final state
+   */
+  boolean end(PartnershipId partnership, PackCopyRow requested, PackCopyRow finished);
+}

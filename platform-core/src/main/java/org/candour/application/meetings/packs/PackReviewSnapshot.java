@@ -1,0 +1,99 @@
+package org.candour.application.meetings.packs;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.text.FrameworkNames;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * A review as it was known when a pack was created, limited to what the reader may see today.
+ *
+ * @param heading the heading for its parts; empty if the whole pack is about this review
+ * @param takenBack the sequence numbers of withdrawn entries, including those withdrawn since
+ * @param corrected the sequence number of each entry's last correction up to that time, by the
+ *     entry's sequence number
+ */
+record PackReviewSnapshot(
+    CaseView view,
+    ReviewStatus review,
+    String heading,
+    Instant made,
+    Set<Long> takenBack,
+    Map<Long, Long> corrected) {
+
+  static PackReviewSnapshot of(CaseView view, ReviewStatus review, String heading, Instant made) {
+    Map<Long, Long> corrected = new HashMap<>();
+    view.history().stream()
+        .filter(entry -> entry.effective() && !entry.metadata().recorded().isAfter(made))
+        .forEach(
+            entry -> {
+              if (entry.what() instanceof Corrected correction) {
+                corrected.put(correction.place(), entry.place());
+              }
+            });
+    return new PackReviewSnapshot(
+        view,
+        review,
+        heading,
+        made,
+        KnownEntry.upTo(Instant.MAX, view.history()).stream()
+            .filter(KnownEntry::withdrawn)
+            .map(KnownEntry::place)
+            .collect(Collectors.toSet()),
+        corrected);
+  }
+
+  String agency(String id) {
+    return FrameworkNames.agency(view.framework(), id);
+  }
+
+  /** Returns the sequence number of the last entry that changed any of the given entries. */
+  long lastChange(Set<Long> from) {
+    return from.stream().mapToLong(place -> corrected.getOrDefault(place, place)).max().orElse(0);
+  }
+
+  /** Lists those of the given entries that are withheld from the reader or were withdrawn. */
+  String omitted(Set<Long> from) {
+    return from.stream()
+        .filter(place -> view.partly().contains(place) || takenBack.contains(place))
+        .sorted()
+        .map(String::valueOf)
+        .collect(Collectors.joining(","));
+  }
+
+  /** Creates a text part. */
+  PackedPart part(String key, String title, String from, String variant, List<Passage> passages) {
+    return new PackedPart(
+        view.id() + "/" + key,
+        view.id(),
+        heading,
+        title,
+        from,
+        variant,
+        passages,
+        Optional.empty());
+  }
+
+  /** Creates a file part. */
+  PackedPart part(FileView file, String from) {
+    return new PackedPart(
+        view.id() + "/file/" + file.id(),
+        view.id(),
+        heading,
+        file.name(),
+        from,
+        "",
+        List.of(),
+        Optional.of(file));
+  }
+}

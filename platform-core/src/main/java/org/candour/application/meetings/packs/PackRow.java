@@ -1,0 +1,42 @@
+package org.candour.application.meetings.packs;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+
+/**
+ * A pack for a review or meeting.
+ *
+ * @param subject the id of the case or body
+ * @param about the review or meeting
+ * @param number 1 for the first pack; later ones are supplements
+ * @param layout the page-by-page layout; empty while the pack is being built
+ * @param sent when it was first sent to the members of its meeting
+ */
+public record PackRow(
+    String id,
+    String subject,
+    String about,
+    int number,
+    PersonId person,
+    Instant made,
+    Optional<ByteString> layout,
+    Optional<Instant> sent) {
+  /** Creates a pack that has not been sent. */
+  public PackRow(
+      String id,
+      String subject,
+      String about,
+      int number,
+      PersonId person,
+      Instant made,
+      Optional<ByteString> laid) {
+    this(id, subject, about, number, person, made, laid, Optional.empty());
+  }
+
+  /** Returns the page count, which is 0 while the pack is being built. */
+  int pages() {
+    return layout.map(PackLayout::read).map(PackLayout::pages).orElse(0);
+  }
+}

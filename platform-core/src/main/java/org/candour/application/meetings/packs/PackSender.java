@@ -1,0 +1,261 @@
+package org.candour.application.meetings.packs;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.PackNotifier;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.MeetingStatus;
+import org.candour.engine.validation.Authority;
+
+/** Sends a meeting's packs to its members, and completes the tasks that the policy ties to that. */
+record PackSender(
+    RequestContext request, PackTarget.OfMeeting target, PackContent content, List<PackRow> packs) {
+  private MeetingView meeting() {
+    return content.atMeeting().orElseThrow();
+  }
+
+  /** An outstanding task of sending the papers in one case. */
+  private record PapersTask(CaseRow row, String review, StepStatus status, boolean inPack) {
+    Optional<String> obstacle() {
+      if (!inPack) {
+        return Optional.of("This case is not in the pack yet.");
+      }
+      return status.waitsFor().stream().findFirst().map(Reason::says);
+    }
+  }
+
+  PackDispatch preview() {
+    List<PapersTask> tasks = tasks();
+    Map<String, PathwayQuestion> questions = new LinkedHashMap<>();
+    tasks.stream()
+        .filter(task -> task.obstacle().isEmpty())
+        .flatMap(task -> questions(task).stream())
+        .forEach(question -> questions.putIfAbsent(question.field().id(), question));
+    Set<PersonId> reachable = MailEnqueuer.of(request).reachablePeople();
+    return new PackDispatch(
+        meeting(),
+        PackStatus.of(packs),
+        recipients().stream()
+            .map(
+                person ->
+                    new PackDispatch.Recipient(
+                        person,
+                        meeting().names().getOrDefault(person.value(), person.value()),
+                        reachable.contains(person)))
+            .toList(),
+        tasks.stream()
+            .map(
+                task ->
+                    new PackDispatch.Task(
+                        task.row().reference(),
+                        task.review(),
+                        task.status().step().id(),
+                        task.status().step().taskName(),
+                        task.obstacle()))
+            .toList(),
+        List.copyOf(questions.values()),
+        suggestedAnswers(tasks),
+        PackService.newParts(content, packs).size());
+  }
+
+  /** A question that several cases share is answered Yes only if that is true of them all. */
+  private Map<String, Boolean> suggestedAnswers(List<PapersTask> tasks) {
+    Map<String, Boolean> answers = new HashMap<>();
+    for (PapersTask task : tasks.stream().filter(t -> t.obstacle().isEmpty()).toList()) {
+      LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
+      PackedEntries packed =
+          new PackedEntries(
+              task.row().id(),
+              loaded.assessment().review(task.review()).orElseThrow(),
+              loaded.journal().entries(),
+              packedKeys().collect(Collectors.toSet()));
+      for (PathwayQuestion question : questions(task)) {
+        question
+            .prefill()
+            .flatMap(packed::answer)
+            .ifPresent(yes -> answers.merge(question.field().id(), yes, Boolean::logicalAnd));
+      }
+    }
+    return answers;
+  }
+
+  /** Sending again emails only those who have not had the latest pack. */
+  void send(CommandContext context, Map<String, Value> answers) {
+    PackStatus status = PackStatus.of(packs);
+    if (meeting().status().cancelled()) {
+      throw refused("This meeting is cancelled.", "Book another meeting and create its pack.");
+    }
+    if (status.packs() == 0) {
+      throw refused("There is no pack to send.", "Create the pack and wait until it is ready.");
+    }
+    Set<String> asked =
+        preview().questions().stream()
+            .map(question -> question.field().id())
+            .collect(Collectors.toSet());
+    if (status.sent().isEmpty() && !asked.containsAll(answers.keySet())) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.input(
+                      "answers", "Answer only the questions that sending this pack asks."))));
+    }
+    tasks().stream()
+        .filter(task -> task.obstacle().isEmpty())
+        .forEach(task -> complete(context, task, answers));
+    // The latest pack goes with any earlier ones that are unsent, or that it was first sent with.
+    List<PackRow> together =
+        packs.subList(0, status.packs()).stream()
+            .filter(pack -> pack.sent().equals(status.sent()))
+            .toList();
+    for (PackRow pack : together) {
+      request
+          .tx()
+          .repository(PackRepository.class)
+          .markSent(request.partnership(), pack.id(), request.now());
+    }
+    new PackNotifier(MailEnqueuer.of(request))
+        .enqueue(
+            recipients(),
+            target.body(),
+            target.meeting(),
+            together.get(0).number(),
+            status.packs(),
+            together.stream().mapToInt(PackRow::pages).sum());
+  }
+
+  private static RollbackException refused(String message, String remedy) {
+    return new RollbackException(
+        new Outcome.Refused<>(List.of(Reason.integrity("pack", message).withRemedy(remedy))));
+  }
+
+  /** A sender who does not own the task reports it on the owner's behalf. */
+  private void complete(CommandContext context, PapersTask task, Map<String, Value> answers) {
+    Map<String, Value> own = new HashMap<>(answers);
+    own.keySet()
+        .retainAll(questions(task).stream().map(question -> question.field().id()).toList());
+    Step step = task.status().step();
+    LoadedCase loaded = request.data().cases().load(task.row().id(), request.now());
+    Authority authority =
+        Authority.at(request.now(), request.data().history(), request.data().appointments());
+    boolean owns =
+        step.owner()
+            .isHeldBy(
+                request.person(),
+                authority.day(),
+                authority.seats(request.caller().framework(), loaded.assessment().facts()));
+    CommandOptions options =
+        new CommandOptions(
+            owns ? EntryBasis.ACT : EntryBasis.REPORT,
+            Optional.empty(),
+            context.terms().why(),
+            Optional.empty(),
+            Optional.empty());
+    new CaseCommandHandler(new CommandContext(request, options))
+        .append(
+            task.row(),
+            loaded.journal(),
+            List.of(
+                new ProgressEvent.StepDone(
+                    task.review(), step.id(), Optional.empty(), Optional.empty(), own)));
+  }
+
+  private List<PathwayQuestion> questions(PapersTask task) {
+    Facts facts = request.data().cases().load(task.row().id(), request.now()).assessment().facts();
+    return task.status().step().asks().stream()
+        .filter(question -> question.applies("", facts))
+        .toList();
+  }
+
+  /** Returns the tasks in case id order, which keeps the lock order consistent. */
+  private List<PapersTask> tasks() {
+    return meeting().status().items().stream()
+        .filter(item -> request.reads(item.caseId(), item.review()))
+        .sorted(Comparator.comparing(MeetingStatus.ItemStanding::caseId))
+        .flatMap(this::tasks)
+        .distinct()
+        .toList();
+  }
+
+  private Stream<PapersTask> tasks(MeetingStatus.ItemStanding item) {
+    CaseRow row = request.tx().cases().byId(request.partnership(), item.caseId()).orElseThrow();
+    boolean inPack = isInPack(item);
+    return request
+        .data()
+        .cases()
+        .load(row.id(), request.now())
+        .assessment()
+        .review(item.review())
+        .stream()
+        .flatMap(review -> review.steps().stream())
+        .filter(
+            status ->
+                !status.isDone()
+                    && status.step() instanceof Step.Obligation duty
+                    && duty.completedBy(MeetingTask.Kind.PAPERS).equals(Optional.of(item.step())))
+        .map(status -> new PapersTask(row, item.review(), status, inPack));
+  }
+
+  private boolean isInPack(MeetingStatus.ItemStanding item) {
+    return packedKeys().anyMatch(key -> key.startsWith(item.caseId() + "/"));
+  }
+
+  private Stream<String> packedKeys() {
+    return packs.stream()
+        .flatMap(pack -> pack.layout().stream())
+        .flatMap(layout -> PackLayout.read(layout).slots().stream())
+        .map(PackLayout.Slot::key);
+  }
+
+  private List<PersonId> recipients() {
+    PartnershipData data = request.data();
+    PartnershipData.Journal journal =
+        data.journal(JournalSubject.ofBody(target.body()), content.subject());
+    BodyFile bodyFile =
+        data.bodyFile(target.body(), journal, Optional.of(target.meeting()), request.now());
+    MeetingStatus whole = Engine.assess(bodyFile, target.meeting(), request.now()).orElseThrow();
+    List<MeetingStatus.ItemStanding> items = whole.items().stream().filter(this::isInPack).toList();
+    return new Invitees(bodyFile, whole)
+        .people().stream()
+            .filter(person -> !person.equals(request.person()))
+            .filter(
+                person -> items.isEmpty() || items.stream().anyMatch(item -> reads(person, item)))
+            .toList();
+  }
+
+  private boolean reads(PersonId person, MeetingStatus.ItemStanding item) {
+    LoadedCase loaded = request.data().cases().load(item.caseId(), request.now());
+    return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), person).open()
+        && Engine.visibility(loaded.caseFile(), loaded.assessment(), person).reads(item.review());
+  }
+}

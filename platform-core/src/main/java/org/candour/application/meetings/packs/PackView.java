@@ -1,0 +1,76 @@
+package org.candour.application.meetings.packs;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.packs.PackCopyRow.State;
+import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.pdf.Passage;
+
+/**
+ * A pack as shown to a user.
+ *
+ * @param inCase the case, if the pack is for a review
+ * @param atMeeting the meeting, if the pack is for one
+ * @param number 1 for the first pack; higher numbers are supplements
+ * @param last the number of the latest pack
+ * @param pages the page count; 0 while the pack is being generated
+ * @param parts the parts in order; empty while the pack is being generated
+ * @param file the progress of the user's PDF; empty if it has not been requested
+ */
+public record PackView(
+    Caller caller,
+    PackTarget of,
+    Optional<CaseView> inCase,
+    Optional<MeetingView> atMeeting,
+    int number,
+    int last,
+    Instant made,
+    PackCover cover,
+    int pages,
+    List<Part> parts,
+    Optional<Progress> file) {
+  public PackView {
+    parts = List.copyOf(parts);
+  }
+
+  /** The progress of PDF generation. */
+  public record Progress(
+      State state, int done, int parts, int percent, Optional<PackFailure> failure) {}
+
+  /** Returns whether the layout is fixed, so that the pack can be read. */
+  public boolean readable() {
+    return pages > 0;
+  }
+
+  /**
+   * One part of a pack.
+   *
+   * @param key the key under which a note on it is stored
+   * @param place its pages
+   * @param shown whether the viewer may see it; if not, nothing else about it is given
+   * @param partly whether some of it is withheld from the viewer
+   * @param caseReference its case; empty for a part of the meeting itself
+   * @param note the viewer's private note on it
+   */
+  public record Part(
+      String key,
+      Place place,
+      boolean shown,
+      boolean partly,
+      String caseReference,
+      String group,
+      String title,
+      String from,
+      List<Passage> passages,
+      Optional<FileView> file,
+      String note) {
+    public Part {
+      passages = List.copyOf(passages);
+    }
+  }
+}

@@ -1,0 +1,172 @@
+package org.candour.application.meetings.packs;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.notes.NoteRepository;
+import org.candour.application.common.store.notes.OwnNoteRow;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.packs.PackView.Part;
+import org.candour.application.meetings.packs.PackView.Progress;
+import org.candour.document.pdf.Booklet.Place;
+
+/** Builds a user's view of one pack. */
+record PackViewBuilder(
+    RequestContext request, PackTarget of, PackContent all, PackRow row, int last) {
+
+  private Optional<PackLayout> layout() {
+    return row.layout().map(PackLayout::read);
+  }
+
+  /**
+   * Returns the key shared by users who may read the same content. Empty while the pack is being
+   * generated.
+   */
+  String audienceKey() {
+    return layout().map(all::audienceKey).orElse("");
+  }
+
+  private Optional<PackCopyRow> copy() {
+    String readers = audienceKey();
+    return request
+        .tx()
+        .repository(PackRepository.class)
+        .copies(request.partnership(), row.id())
+        .stream()
+        .filter(copy -> copy.readers().equals(readers))
+        .findFirst();
+  }
+
+  /** Returns the file id of the user's PDF, or empty until it has been generated. */
+  Optional<String> file() {
+    return copy().flatMap(PackCopyRow::file);
+  }
+
+  /** Returns the view and logs the access in each case shown. */
+  PackView viewAndLog() {
+    PackView view = view();
+    Set<String> cases = new HashSet<>();
+    Set<String> shown = new HashSet<>();
+    view.parts().stream().filter(Part::shown).forEach(part -> shown.add(part.key()));
+    all.parts().stream()
+        .filter(part -> shown.contains(part.key()) && !part.caseId().isEmpty())
+        .forEach(part -> cases.add(part.caseId()));
+    cases.forEach(id -> request.accessLog().logPaper(request.caller(), name(), false, id));
+    return view;
+  }
+
+  /** Returns the name of the pack's creator. */
+  static String creatorName(RequestContext request, PackRow pack) {
+    return request.data().names().getOrDefault(pack.person().value(), "a former user");
+  }
+
+  private String name() {
+    return PackCover.name(row.number());
+  }
+
+  PackView view() {
+    Optional<PackLayout> laid = layout();
+    return new PackView(
+        request.caller(),
+        of,
+        all.inCase(),
+        all.atMeeting(),
+        row.number(),
+        last,
+        row.made(),
+        PackCover.of(all, row, creatorName(request, row), laid),
+        laid.map(PackLayout::pages).orElse(0),
+        laid.map(this::parts).orElse(List.of()),
+        copy()
+            .map(
+                copy ->
+                    new Progress(
+                        copy.state(), copy.done(), copy.parts(), copy.percent(), copy.failure())));
+  }
+
+  private List<Part> parts(PackLayout layout) {
+    Map<String, PackedPart> visibleParts = all.byKey();
+    Map<String, Map<String, String>> notes = new HashMap<>();
+    List<Part> parts = new ArrayList<>();
+    for (PackLayout.Slot slot : layout.slots()) {
+      parts.add(
+          Optional.ofNullable(visibleParts.get(slot.key()))
+              .map(part -> shown(slot, part, notes))
+              .orElseGet(() -> withheldPart(slot)));
+    }
+    return parts;
+  }
+
+  private Part shown(
+      PackLayout.Slot slot, PackedPart part, Map<String, Map<String, String>> notes) {
+    return new Part(
+        part.key(),
+        slot.place(),
+        true,
+        part.key().contains("/paper/") && !part.variant().isEmpty(),
+        reference(part),
+        part.group(),
+        part.title(),
+        part.from(),
+        part.passages(),
+        part.file(),
+        part.caseId().isEmpty()
+            ? ""
+            : notes.computeIfAbsent(part.caseId(), this::notes).getOrDefault(noteKey(part), ""));
+  }
+
+  /** Returns a blank part. Even the key is omitted, because it identifies a case. */
+  private static Part withheldPart(PackLayout.Slot slot) {
+    Place place = slot.place();
+    return new Part(
+        "",
+        new Place(place.first(), place.pages(), place.marks(), place.unfit()),
+        false,
+        false,
+        "",
+        "",
+        "",
+        "",
+        List.of(),
+        Optional.empty(),
+        "");
+  }
+
+  private String reference(PackedPart part) {
+    return all.inCase()
+        .map(CaseView::reference)
+        .or(
+            () ->
+                all.atMeeting()
+                    .map(MeetingView::cases)
+                    .flatMap(cases -> Optional.ofNullable(cases.get(part.caseId())))
+                    .map(MeetingView.CaseLabel::reference))
+        .orElse("");
+  }
+
+  private Map<String, String> notes(String caseId) {
+    Map<String, String> notes = new HashMap<>();
+    for (OwnNoteRow note :
+        request
+            .tx()
+            .repository(NoteRepository.class)
+            .of(request.partnership(), caseId, request.person())) {
+      notes.put(note.about(), note.content().utf8());
+    }
+    return notes;
+  }
+
+  /** Returns the key of a note on the part, which is stable across corrections and later packs. */
+  static String noteKey(PackedPart part) {
+    String localKey = part.key().substring(part.caseId().length() + 1);
+    return localKey.startsWith("paper/")
+        ? localKey.substring(0, localKey.lastIndexOf('/'))
+        : localKey.replaceFirst("^(\\d+)\\.\\d+$", "$1");
+  }
+}

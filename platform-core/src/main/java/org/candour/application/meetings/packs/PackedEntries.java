@@ -1,0 +1,68 @@
+package org.candour.application.meetings.packs;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.domain.form.Prefill;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.pathway.Step;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Tells whether a review's referral and returns are in a meeting's packs.
+ *
+ * @param keys the keys of all the parts in the packs
+ */
+record PackedEntries(
+    String caseId, ReviewStatus review, List<JournalEntry> journal, Set<String> keys) {
+
+  /** Empty if the packs do not give the answer. */
+  Optional<Boolean> answer(Prefill source) {
+    return switch (source) {
+      case REVIEWER_NAMED, EARLIEST_REMOVAL -> Optional.empty();
+      case REFERRAL_IN_PACK ->
+          Optional.of(
+              isPacked(
+                  event ->
+                      event instanceof ReviewEvent.ReviewOpened opened
+                          && opened.review().equals(review.review())));
+      case RETURNS_IN_PACK ->
+          review.steps().stream()
+              .filter(
+                  step ->
+                      step.step() instanceof Step.Obligation duty
+                          && review.type().asksForReturn(duty))
+              .filter(step -> step.state() != StepStatus.State.WAITS)
+              .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+              .flatMap(step -> step.agencies().stream().map(agency -> hasReturn(step, agency)))
+              .reduce(Boolean::logicalAnd);
+      case AGENCIES, ABSENT_AGENCIES, DECISION_MAKERS -> Optional.empty();
+    };
+  }
+
+  private boolean hasReturn(StepStatus step, String agency) {
+    return isPacked(
+        event ->
+            event instanceof ProgressEvent.StepDone done
+                && done.review().equals(review.review())
+                && done.step().equals(step.step().id())
+                && done.agency().equals(Optional.of(agency)));
+  }
+
+  /** Whether the latest matching entry is packed. A corrected entry's key has a suffix. */
+  private boolean isPacked(Predicate<JournalEvent> matches) {
+    return KnownEntry.upTo(Instant.MAX, journal).stream()
+        .filter(entry -> entry.isActive() && matches.test(entry.what()))
+        .reduce((earlier, later) -> later)
+        .map(entry -> caseId + "/" + entry.place())
+        .filter(key -> keys.stream().anyMatch(k -> k.equals(key) || k.startsWith(key + ".")))
+        .isPresent();
+  }
+}

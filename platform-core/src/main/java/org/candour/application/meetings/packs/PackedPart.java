@@ -1,0 +1,30 @@
+package org.candour.application.meetings.packs;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.files.FileView;
+import org.candour.document.pdf.Passage;
+
+/**
+ * One part of a pack, as one user may read it.
+ *
+ * @param key identifies its sources: a case and the sequence numbers of its entries
+ * @param caseId the case; empty for a part of the meeting itself
+ * @param group its heading in the table of contents
+ * @param from its author and date
+ * @param variant how it differs from the unrestricted version; empty if it does not
+ * @param passages its text; empty for a file
+ */
+record PackedPart(
+    String key,
+    String caseId,
+    String group,
+    String title,
+    String from,
+    String variant,
+    List<Passage> passages,
+    Optional<FileView> file) {
+  PackedPart {
+    passages = List.copyOf(passages);
+  }
+}

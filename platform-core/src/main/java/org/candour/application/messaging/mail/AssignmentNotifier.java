@@ -1,0 +1,140 @@
+package org.candour.application.messaging.mail;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.CommandContext;
+import org.candour.domain.journal.AgencyEvent.AgenciesAsked;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.SittingPlanned;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.participants.PendingTask;
+
+/**
+ * Notifies the users to whom new entries assign a task in a case. The author of the entries and
+ * users without access to the case are skipped.
+ *
+ * @param all the case journal, including the new entries
+ */
+public record AssignmentNotifier(
+    CommandContext context, String caseId, List<JournalEntry> all, Assessment after) {
+
+  /**
+   * Enqueues the notifications.
+   *
+   * @param entries the entries just appended
+   * @param known the assessment before those entries, if already calculated
+   */
+  public void enqueue(List<JournalEntry> entries, Optional<Assessment> known) {
+    boolean noRecipients =
+        mailEnqueuer().reachablePeople().isEmpty() && context.data().directory().all().isEmpty();
+    if (noRecipients || entries.isEmpty()) {
+      return;
+    }
+    Set<String> before =
+        known.or(() -> before(all.subList(0, all.size() - entries.size()))).stream()
+            .flatMap(then -> PendingTask.in(then).stream())
+            .map(PendingTask::code)
+            .collect(Collectors.toSet());
+    String place = Long.toString(entries.get(entries.size() - 1).place());
+    TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
+    PendingTask.in(after).stream()
+        .filter(task -> !before.contains(task.code()) && !task.atMeeting(after))
+        .forEach(task -> enqueueTask(task, recipients, MailKind.YOURS, place));
+    FamilyContactNotifier.enqueue(context, caseId, entries);
+    AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
+    new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
+    entries.stream()
+        .map(JournalEntry::what)
+        .filter(SittingPlanned.class::isInstance)
+        .map(SittingPlanned.class::cast)
+        .forEach(planned -> listed(planned, recipients));
+    entries.stream()
+        .filter(entry -> entry.what() instanceof NoticeSent)
+        .forEach(entry -> notice((NoticeSent) entry.what(), entry.place()));
+    entries.stream()
+        .filter(
+            entry -> entry.what() instanceof AgenciesAsked agenciesAsked && agenciesAsked.again())
+        .forEach(entry -> reminded((AgenciesAsked) entry.what(), recipients, entry.place()));
+  }
+
+  /** Notifies every recipient of a notice, whether or not they have access to the case. */
+  private void notice(NoticeSent noticeSent, long place) {
+    mailEnqueuer()
+        .enqueue(
+            noticeSent.to().stream().sorted(Comparator.comparing(PersonId::value)).toList(),
+            MailKind.NOTICE,
+            caseId,
+            NoticeQueries.outboxKey(noticeSent.review(), noticeSent.step()),
+            Long.toString(place));
+  }
+
+  private void reminded(AgenciesAsked agenciesAsked, TaskRecipients recipients, long place) {
+    PendingTask.in(after).stream()
+        .filter(
+            task ->
+                task.review().equals(agenciesAsked.review())
+                    && task.step().equals(agenciesAsked.step()))
+        .filter(
+            task ->
+                task.owner() instanceof Owner.OfAgency ofAgency
+                    && agenciesAsked.agencies().contains(ofAgency.agency()))
+        .forEach(task -> enqueueTask(task, recipients, MailKind.REMINDED, Long.toString(place)));
+  }
+
+  private void enqueueTask(
+      PendingTask task, TaskRecipients recipients, MailKind kind, String occurrence) {
+    mailEnqueuer().enqueue(recipients.of(task), kind, caseId, task.code(), occurrence);
+    new TeamMailboxNotifier(mailEnqueuer())
+        .enqueue(task, kind, caseId, occurrence, context.person());
+  }
+
+  private MailEnqueuer mailEnqueuer() {
+    return MailEnqueuer.of(context.request());
+  }
+
+  private CaseFile caseFile(List<JournalEntry> entries) {
+    return context.data().asCaseFile(caseId, entries);
+  }
+
+  private Optional<Assessment> before(List<JournalEntry> entries) {
+    return entries.stream()
+        .reduce((first, second) -> second)
+        .map(last -> last.metadata().recorded())
+        .map(last -> last.isAfter(context.now()) ? last : context.now())
+        .map((Instant latest) -> Engine.assess(caseFile(entries), latest, context.now()));
+  }
+
+  /**
+   * Notifies a body's members of an agenda item. Rescheduling the meeting keeps its items and does
+   * not notify them again.
+   */
+  private void listed(SittingPlanned sittingPlanned, TaskRecipients recipients) {
+    PendingTask.in(after).stream()
+        .filter(
+            task ->
+                task.review().equals(sittingPlanned.review())
+                    && task.step().equals(sittingPlanned.step()))
+        .filter(
+            task ->
+                task.owner() instanceof Owner.OfBody ofBody
+                    && ofBody.body().equals(sittingPlanned.body()))
+        .forEach(
+            task ->
+                mailEnqueuer()
+                    .enqueue(
+                        recipients.of(task),
+                        MailKind.AGENDA,
+                        caseId,
+                        task.code(),
+                        sittingPlanned.item()));
+  }
+}

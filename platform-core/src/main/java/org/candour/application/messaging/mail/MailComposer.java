@@ -1,0 +1,173 @@
+package org.candour.application.messaging.mail;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.store.PersonRow;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.LondonTime;
+
+/** Renders one person's outbox rows as an email, and drops the rows that no longer apply. */
+record MailComposer(MailEnqueuer context) {
+  /** The kinds that have their own renderer and are never listed with others. */
+  private static final Set<MailKind> STANDALONE_KINDS = Set.of(MailKind.MEETING, MailKind.INVITED);
+
+  /** Renders the email. Empty if nothing still applies or the recipient has no address. */
+  Optional<RenderedMail> write(List<OutboxRow> rows) {
+    OutboxRow first = rows.get(0);
+    Optional<Framework> inForce = context.data().history().on(LondonTime.dayOf(context.now()));
+    if (inForce.isEmpty()) {
+      return Optional.empty();
+    }
+    Framework framework = inForce.get();
+    if ((MailKind.of(first.kind()) == MailKind.NOTICE || SurveyLinkIssuer.handles(first))
+        && isExpired(first)) {
+      // Fail it rather than drop it: a notice or survey must still be sent.
+
+      end(rows, OutboxRow.State.FAILED, MailFailure.AWAY.code());
+      return Optional.empty();
+    }
+    MailSender sender = new MailSenderResolver(context, framework).resolve(rows);
+    if (TeamMailboxNotifier.handles(first) || SurveyLinkIssuer.handles(first)) {
+      Optional<RenderedMail> copy =
+          isExpired(first)
+              ? Optional.empty()
+              : SurveyLinkIssuer.handles(first)
+                  ? new SurveyLinkIssuer(context).render(first, framework, sender)
+                  : new TeamMailboxNotifier(context).render(first, framework, sender);
+      if (copy.isEmpty()) {
+        end(rows, OutboxRow.State.DROPPED, "");
+      }
+      return copy;
+    }
+    Optional<RenderedMail.Invitation> meeting =
+        current(first, MailKind.MEETING).flatMap(new MeetingInvitationNotifier(context)::render);
+    Optional<IssuedInvitationLink> joinLink =
+        current(first, MailKind.INVITED).flatMap(new InvitationLinkIssuer(context)::issueFor);
+    List<MailItem> items =
+        meeting
+            .map(MeetingMailText::invitation)
+            .or(
+                () ->
+                    joinLink.map(
+                        link ->
+                            new InvitationLinkIssuer(context).changesAccount(first)
+                                ? accountChange(link, framework, sender)
+                                : accountSetup(link, framework, sender)))
+            .map(List::of)
+            .orElseGet(() -> items(rows, sender));
+    if (items.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<PersonRow> recipient =
+        context.tx().appointments().people(context.p()).stream()
+            .filter(person -> person.person().equals(first.person()))
+            .filter(person -> person.address().isPresent())
+            .findFirst();
+    if (recipient.isEmpty()) {
+      end(rows, OutboxRow.State.FAILED, MailFailure.NO_ADDRESS.code());
+    }
+    return recipient.map(
+        to ->
+            new RenderedMail(
+                context.p(),
+                first.mail(),
+                to.person(),
+                to.name(),
+                to.address().orElseThrow(),
+                framework.name(),
+                sender,
+                items,
+                items.stream()
+                    .map(item -> item.kind().policyText(framework))
+                    .filter(text -> !text.isEmpty())
+                    .distinct()
+                    .toList(),
+                meeting,
+                joinLink.map(IssuedInvitationLink::path)));
+  }
+
+  private Optional<OutboxRow> current(OutboxRow row, MailKind kind) {
+    return Optional.of(row).filter(it -> MailKind.of(it.kind()) == kind && !isExpired(it));
+  }
+
+  private void end(List<OutboxRow> rows, OutboxRow.State state, String reason) {
+    context
+        .tx()
+        .repository(OutboxRepository.class)
+        .end(context.p(), rows.stream().map(OutboxRow::id).toList(), state, reason, context.now());
+  }
+
+  /**
+   * Returns whether the row has waited too long to be useful, for example because no mail server
+   * was configured.
+   */
+  private boolean isExpired(OutboxRow row) {
+    return row.queuedAt().plus(RetrySchedule.MAX_AGE).isBefore(context.now());
+  }
+
+  /**
+   * Returns each matter once, the soonest due first. A new request is worded as one even if a
+   * reminder of it is already waiting, because the recipient has not yet been asked.
+   */
+  private List<MailItem> items(List<OutboxRow> rows, MailSender sender) {
+    MailItemRenderer renderer = new MailItemRenderer(context, sender);
+    Map<String, OutboxRow> byMatter = new HashMap<>();
+    for (OutboxRow row : rows) {
+      if (!isExpired(row) && !STANDALONE_KINDS.contains(MailKind.of(row.kind()))) {
+        byMatter.merge(
+            row.subject() + "/" + row.about(),
+            row,
+            (earlier, later) -> MailKind.of(earlier.kind()) == MailKind.YOURS ? earlier : later);
+      }
+    }
+    Map<String, MailItem> items = new LinkedHashMap<>();
+    List<OutboxRow> dropped = new ArrayList<>();
+    for (OutboxRow row : rows) {
+      Optional<MailItem> item =
+          byMatter.containsValue(row) ? renderer.render(row) : Optional.empty();
+      item.ifPresentOrElse(
+          mailItem -> items.putIfAbsent(mailItem.subject() + mailItem.opening(), mailItem),
+          () -> dropped.add(row));
+    }
+    end(dropped, OutboxRow.State.DROPPED, "");
+    return items.values().stream()
+        .sorted(Comparator.comparing(item -> item.due().orElse(LocalDate.MAX)))
+        .toList();
+  }
+
+  private static MailItem accountSetup(
+      IssuedInvitationLink link, Framework framework, MailSender sender) {
+    return MailItem.of(
+        MailKind.INVITED,
+        "Set up your account with " + framework.name(),
+        "We have invited you to Candour, which "
+            + framework.name()
+            + " uses to request and share information securely for safeguarding reviews.",
+        MailItem.Link.to(
+            "Set up your account by " + MailDates.full(LondonTime.dayOf(link.until()))),
+        "Sign in with the work account for this email address. The link works once.",
+        "If you are not the right person, please " + sender.contactPhrase() + ".");
+  }
+
+  private static MailItem accountChange(
+      IssuedInvitationLink link, Framework framework, MailSender sender) {
+    return MailItem.of(
+        MailKind.INVITED,
+        "Move to your new account with " + framework.name(),
+        "Use this link to move your roles and records in Candour to a new account. Your previous account will then lose its access to "
+            + framework.name()
+            + ".",
+        MailItem.Link.to(
+            "Move to your new account by " + MailDates.full(LondonTime.dayOf(link.until()))),
+        "Sign in with the new account for this email address. The link works once.",
+        "If you did not ask for this, please " + sender.contactPhrase() + ".");
+  }
+}

@@ -1,0 +1,97 @@
+package org.candour.application.messaging.mail;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.admin.SandboxId;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Enqueues emails in the same transaction as the entry they report (transactional outbox). Only ids
+ * are stored; {@link MailItemRenderer} renders the text at send time.
+ */
+public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+  /** How long a person must have had no new notifications before their batch is sent. */
+  static final Duration QUIET_PERIOD = Duration.ofMinutes(2);
+
+  public static MailEnqueuer of(RequestContext request) {
+    return new MailEnqueuer(request.partnership(), request.tx(), request.data(), request.now());
+  }
+
+  /**
+   * Returns the people who can be emailed. Always empty in a sandbox, whose users are demo users.
+   */
+  public Set<PersonId> reachablePeople() {
+    return SandboxId.isSandbox(p) ? Set.of() : data.reachablePeople();
+  }
+
+  /**
+   * Returns whether a task is assigned to the person or to anyone they cover for today. Does not
+   * check access.
+   */
+  boolean isFor(PersonId person, Predicate<PersonId> isAssignee) {
+    return isAssignee.test(person)
+        || data.coveredBy(person, LondonTime.dayOf(now)).stream().anyMatch(isAssignee);
+  }
+
+  /**
+   * Enqueues one notification for each person who has an email address.
+   *
+   * @param subject the id of the case or of the body's journal
+   * @param about the ids of the item within the subject
+   * @param occurrence a deduplication key that distinguishes repeats of the same item
+   */
+  public void enqueue(
+      Collection<PersonId> people, MailKind kind, String subject, String about, String occurrence) {
+    enqueue(people, kind, subject, about, occurrence, row -> standaloneIfRequired(kind, row));
+  }
+
+  /** Enqueues a task as its own email, which is sent immediately, even to digest users. */
+  void enqueueUrgent(Collection<PersonId> people, String subject, String about) {
+    enqueue(people, MailKind.YOURS, subject, about, "urgent", row -> row.unbatched(now));
+  }
+
+  private void enqueue(
+      Collection<PersonId> people,
+      MailKind kind,
+      String subject,
+      String about,
+      String occurrence,
+      UnaryOperator<OutboxRow> schedule) {
+    List<OutboxRow> rows =
+        people.stream()
+            .filter(reachablePeople()::contains)
+            .distinct()
+            .map(
+                person ->
+                    OutboxRow.of(
+                        Ids.next(now), person, kind.code(), subject, about, occurrence, now))
+            .map(schedule)
+            .toList();
+    if (!rows.isEmpty()) {
+      tx.repository(OutboxRepository.class).put(p, rows);
+    }
+  }
+
+  /**
+   * Gives meetings, papers and notices their own email. A notice is sent immediately, even to
+   * digest users, because it counts from the time it was sent.
+   */
+  private OutboxRow standaloneIfRequired(MailKind kind, OutboxRow row) {
+    return switch (kind) {
+      case MEETING -> row.unbatched(now.plus(QUIET_PERIOD));
+      case NOTICE, PAPERS -> row.unbatched(now);
+      default -> row;
+    };
+  }
+}

@@ -1,0 +1,104 @@
+package org.candour.application.messaging.mail;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.request.CapacityFormatter;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.common.store.reports.LetterheadRepository;
+import org.candour.application.common.store.reports.LetterheadRow;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.validation.Authority;
+
+/** Chooses the member of the business unit who signs an email. */
+record MailSenderResolver(MailEnqueuer context, Framework framework) {
+  /**
+   * Prefers the member who last worked on what the email is about, then one with a telephone
+   * number. The recipient, and a member with a conflict of interest in the case, never sign.
+   */
+  MailSender resolve(List<OutboxRow> rows) {
+    PartnershipData data = context.data();
+    Set<PersonId> members =
+        new HashSet<>(
+            Authority.at(context.now(), data.history(), data.appointments()).businessUnitMembers());
+    if (!TeamMailboxNotifier.handles(rows.get(0)) && !SurveyLinkIssuer.handles(rows.get(0))) {
+      members.remove(rows.get(0).person());
+    }
+    members.removeIf(InvitedPerson::isProvisional);
+    List<JournalEntry> entries = new ArrayList<>();
+    for (OutboxRow row : rows) {
+      Optional<CaseRow> caseRow = context.tx().cases().byId(context.p(), row.subject());
+      if (caseRow.isPresent()) {
+        CaseFile caseFile = data.cases().load(caseRow.get(), context.now()).caseFile();
+        members.removeAll(Engine.access(caseFile).excluded().keySet());
+        entries.addAll(caseFile.journal());
+      } else if (MailKind.of(row.kind()) == MailKind.INVITED) {
+        JournalSubject partnership = JournalSubject.ofPartnership(context.p().value());
+        data.journal(partnership, row.subject()).entries().stream()
+            .filter(entry -> Long.toString(entry.place()).equals(row.occurrence()))
+            .forEach(entries::add);
+      }
+    }
+    return entries.stream()
+        .map(entry -> entry.metadata().by().person())
+        .filter(members::contains)
+        .reduce((earlier, later) -> later)
+        .or(
+            () ->
+                members.stream()
+                    .min(
+                        Comparator.comparing((PersonId person) -> data.telephone(person).isEmpty())
+                            .thenComparing(PersonId::value)))
+        .map(this::member)
+        .orElseGet(this::businessUnit);
+  }
+
+  private MailSender member(PersonId person) {
+    PartnershipData data = context.data();
+    String name = data.names().getOrDefault(person.value(), person.value());
+    String role = CapacityFormatter.of(person, data, framework, LondonTime.dayOf(context.now()));
+    return data.telephone(person)
+        .or(this::officeTelephone)
+        .map(number -> new MailSender(name, role, "Telephone: " + number, "ring me"))
+        .or(() -> address(person).map(address -> new MailSender(name, role, address, "email me")))
+        .orElseGet(() -> new MailSender(name, role, "", "contact me"));
+  }
+
+  private Optional<String> address(PersonId person) {
+    return context.tx().appointments().people(context.p()).stream()
+        .filter(row -> row.person().equals(person))
+        .findFirst()
+        .flatMap(PersonRow::address);
+  }
+
+  private MailSender businessUnit() {
+    String name = framework.words().getOrDefault("business unit", "Business unit");
+    return officeTelephone()
+        .map(
+            number ->
+                new MailSender(Sentence.capitalise(name), "", "Telephone: " + number, "ring us"))
+        .orElseGet(() -> new MailSender(Sentence.capitalise(name), "", "", "contact us"));
+  }
+
+  private Optional<String> officeTelephone() {
+    return context
+        .tx()
+        .repository(LetterheadRepository.class)
+        .find(context.p())
+        .map(LetterheadRow::telephone)
+        .filter(number -> !number.isBlank());
+  }
+}

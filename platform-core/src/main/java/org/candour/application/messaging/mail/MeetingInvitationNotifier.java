@@ -1,0 +1,191 @@
+package org.candour.application.messaging.mail;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent.MeetingCalledOff;
+import org.candour.domain.journal.MeetingEvent.MeetingLinked;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.meetings.Invitees;
+import org.candour.engine.meetings.MeetingDetails;
+import org.candour.engine.meetings.MeetingStatus;
+
+/**
+ * Keeps calendars in step with a meeting and with who is expected at it. The outbox is the record
+ * of who has been invited.
+ */
+public record MeetingInvitationNotifier(MailEnqueuer context) {
+  /**
+   * Notifies everyone who is expected at a meeting that was booked, changed or cancelled.
+   *
+   * @param journal the body's journal, including the change
+   */
+  public void changed(String body, String meeting, PartnershipData.Journal journal) {
+    update(body, meeting, journal, true);
+  }
+
+  /** Invites those newly expected at a meeting, and removes those who no longer are. */
+  public void followMembership(String body, String meeting, PartnershipData.Journal journal) {
+    update(body, meeting, journal, false);
+  }
+
+  /** Does the same for every meeting that has yet to start. */
+  public void followMembership() {
+    if (context.reachablePeople().isEmpty()) {
+      return;
+    }
+    for (MeetingRow row : context.tx().meetings().upcoming(context.p(), context.now())) {
+      followMembership(row.body(), row.meeting(), journal(row.body()));
+    }
+  }
+
+  private void update(
+      String body, String meeting, PartnershipData.Journal journal, boolean changed) {
+    if (context.reachablePeople().isEmpty()) {
+      return;
+    }
+    BodyFile bodyFile = bodyFile(body, meeting, journal);
+    Optional<MeetingStatus> status = Engine.assess(bodyFile, meeting, context.now());
+    if (status.isEmpty() || (status.get().cancelled() && !changed)) {
+      return;
+    }
+    List<PersonId> expected = new Invitees(bodyFile, status.get()).people();
+    Map<PersonId, InvitationRevision> latest = latest(messages(body, meeting));
+    int changes = changes(meeting, journal.entries());
+    Set<PersonId> people = new LinkedHashSet<>(expected);
+    people.addAll(latest.keySet());
+    for (PersonId person : people) {
+      InvitationRevision last = latest.getOrDefault(person, new InvitationRevision(changes, 0));
+      boolean turned = last.isRemoval() == expected.contains(person);
+      if (turned || !latest.containsKey(person) || (changed && !last.isRemoval())) {
+        InvitationRevision next = new InvitationRevision(changes, last.turns() + (turned ? 1 : 0));
+        context.enqueue(
+            List.of(person),
+            MailKind.MEETING,
+            Ids.ofBody(body),
+            body + "/" + meeting,
+            next.occurrence());
+      }
+    }
+  }
+
+  private List<OutboxRow> messages(String body, String meeting) {
+    return context
+        .tx()
+        .repository(OutboxRepository.class)
+        .about(context.p(), MailKind.MEETING.code(), Ids.ofBody(body), body + "/" + meeting);
+  }
+
+  private static Map<PersonId, InvitationRevision> latest(List<OutboxRow> messages) {
+    Map<PersonId, InvitationRevision> latest = new LinkedHashMap<>();
+    for (OutboxRow row : messages) {
+      latest.merge(
+          row.person(), InvitationRevision.of(row), (a, b) -> a.sequence() > b.sequence() ? a : b);
+    }
+    return latest;
+  }
+
+  private PartnershipData.Journal journal(String body) {
+    return context.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body));
+  }
+
+  private BodyFile bodyFile(String body, String meeting, PartnershipData.Journal journal) {
+    return context.data().bodyFile(body, journal, Optional.of(meeting), context.now());
+  }
+
+  private static int changes(String meeting, List<JournalEntry> journal) {
+    return (int)
+        journal.stream()
+            .filter(JournalEntry::effective)
+            .map(JournalEntry::what)
+            .filter(
+                event ->
+                    isMove(event, meeting)
+                        || (event instanceof MeetingLinked meetingLinked
+                            && meetingLinked.meeting().equals(meeting))
+                        || (event instanceof MeetingCalledOff off && off.meeting().equals(meeting)))
+            .count();
+  }
+
+  private static boolean isMove(JournalEvent event, String meeting) {
+    return event instanceof MeetingMoved moved && moved.meeting().equals(meeting);
+  }
+
+  /**
+   * Renders the message for an outbox row. Empty if a later one supersedes it or the meeting is
+   * over. A person who has no role any more gets only a removal, and only after an invitation.
+   */
+  Optional<RenderedMail.Invitation> render(OutboxRow row) {
+    int slash = row.about().lastIndexOf('/');
+    String body = row.about().substring(0, slash);
+    String meeting = row.about().substring(slash + 1);
+    InvitationRevision revision = InvitationRevision.of(row);
+    PartnershipData.Journal journal = journal(body);
+    if (!isCurrent(row, messages(body, meeting))
+        || (!revision.isRemoval() && revision.changes() != changes(meeting, journal.entries()))) {
+      return Optional.empty();
+    }
+    return Engine.assess(bodyFile(body, meeting, journal), meeting, context.now())
+        .filter(status -> context.now().isBefore(LondonTime.endOf(status.startsAt().day())))
+        .filter(
+            status -> revision.isRemoval() || status.cancelled() || hasRole(row.person(), status))
+        .map(
+            status ->
+                new RenderedMail.Invitation(
+                    meeting,
+                    body,
+                    revision.sequence(),
+                    kind(revision, status, journal.entries()),
+                    status.startsAt(),
+                    status.mode(),
+                    status.bodyName(),
+                    revision.isRemoval()
+                        ? MeetingDetails.NONE
+                        : MeetingDetails.of(meeting, journal.entries())));
+  }
+
+  private static boolean isCurrent(OutboxRow row, List<OutboxRow> messages) {
+    InvitationRevision revision = InvitationRevision.of(row);
+    List<OutboxRow> own =
+        messages.stream().filter(other -> other.person().equals(row.person())).toList();
+    return own.stream()
+            .allMatch(other -> InvitationRevision.of(other).sequence() <= revision.sequence())
+        && (!revision.isRemoval()
+            || own.stream().anyMatch(other -> other.state() == OutboxRow.State.SENT));
+  }
+
+  /** A member whose appointment begins before the meeting is invited in advance. */
+  private boolean hasRole(PersonId person, MeetingStatus meeting) {
+    return Stream.of(LondonTime.dayOf(context.now()), meeting.startsAt().day())
+        .anyMatch(
+            day -> !context.data().appointments().at(context.now()).heldBy(person, day).isEmpty());
+  }
+
+  private static RenderedMail.Invitation.Kind kind(
+      InvitationRevision revision, MeetingStatus meeting, List<JournalEntry> journal) {
+    if (meeting.cancelled()) {
+      return RenderedMail.Invitation.Kind.CANCELLED;
+    }
+    if (revision.isRemoval()) {
+      return RenderedMail.Invitation.Kind.REMOVED;
+    }
+    return journal.stream()
+            .anyMatch(entry -> entry.effective() && isMove(entry.what(), meeting.meeting()))
+        ? RenderedMail.Invitation.Kind.MOVED
+        : RenderedMail.Invitation.Kind.INVITED;
+  }
+}

@@ -1,0 +1,159 @@
+package org.candour.application.messaging.mail;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.messaging.mail.NoticeView.Person;
+import org.candour.application.messaging.mail.NoticeView.Sending;
+import org.candour.application.messaging.mail.OutboxRow.State;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.MeetingTask;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Offer.Act;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.AssignedTask;
+
+/**
+ * Finds the notices that a case currently requires, with their email recipients and delivery
+ * progress.
+ */
+public record NoticeQueries(RequestContext request, RequestContext.OpenedCase opened) {
+  /**
+   * The final reason code on the outbox rows of a notice that was given or is no longer required.
+   */
+  public static final String SETTLED = "settled";
+
+  /** Returns the key that identifies a notice in the outbox. */
+  static String outboxKey(String review, String step) {
+    return review + "/" + step;
+  }
+
+  /** Returns the step that a notice's outbox row refers to. */
+  public static ReviewStepKey step(OutboxRow row) {
+    int slash = row.about().indexOf('/');
+    return new ReviewStepKey(row.about().substring(0, slash), row.about().substring(slash + 1));
+  }
+
+  /**
+   * Returns the topic of the email: the policy's wording if it has one, otherwise the step name. A
+   * notice carries no pack, so it never says that papers were sent.
+   */
+  static String topic(ReviewStatus review, Step step) {
+    if (step instanceof Step.Obligation duty
+        && duty.completedBy(MeetingTask.Kind.PAPERS).isPresent()) {
+      return "A case is coming to a meeting.";
+    }
+    return review.type().mails(step.id()).notice().orElse(step.doneName());
+  }
+
+  /** Returns a partnership's notice rows that have not yet been settled. */
+  public static List<OutboxRow> unsettled(MailEnqueuer context) {
+    return context
+        .tx()
+        .repository(OutboxRepository.class)
+        .ofKind(context.p(), MailKind.NOTICE.code(), SETTLED);
+  }
+
+  /** Returns the notices that the caller is responsible for sending, in policy order. */
+  public List<NoticeView> all() {
+    Set<AssignedTask> assigned =
+        Engine.assignedTasks(opened.caseFile(), opened.assessment(), request.person());
+    return opened.undeclared().isEmpty()
+        ? opened.assessment().all().stream()
+            .flatMap(review -> review.steps().stream().flatMap(step -> of(review, step).stream()))
+            .filter(
+                noticeView ->
+                    assigned.contains(
+                        new AssignedTask(noticeView.review(), noticeView.step(), Act.DO)))
+            .toList()
+        : List.of();
+  }
+
+  /** Returns the notice for a step, or empty if the step is not a currently required notice. */
+  public Optional<NoticeView> of(String review, String step) {
+    return opened
+        .assessment()
+        .review(review)
+        .flatMap(
+            reviewStatus -> reviewStatus.step(step).flatMap(status -> of(reviewStatus, status)));
+  }
+
+  private Optional<NoticeView> of(ReviewStatus review, StepStatus status) {
+    return status.state() == StepStatus.State.OPEN
+            && status.step() instanceof Step.Obligation duty
+            && !duty.tells().isEmpty()
+            && !(duty.owner() instanceof Owner.ByAgency)
+        ? Optional.of(of(review, duty))
+        : Optional.empty();
+  }
+
+  private NoticeView of(ReviewStatus review, Step.Obligation duty) {
+    NoticeRecipients recipients =
+        NoticeRecipients.of(
+            MailEnqueuer.of(request),
+            opened.row().id(),
+            opened.caseFile(),
+            opened.assessment(),
+            review,
+            duty);
+    Optional<Sending> sending = sending(outboxKey(review.review(), duty.id()));
+    return new NoticeView(
+        review.review(),
+        duty.id(),
+        duty.name(),
+        topic(review, duty),
+        named(sending.isPresent() ? recipients.byMail() : recipients.to()),
+        named(recipients.without()),
+        recipients.others(),
+        !duty.answers().isEmpty()
+            || duty.asks().stream().anyMatch(question -> question.rule().isPresent()),
+        sending,
+        sending.isPresent() ? Optional.empty() : alreadyNotified(review, duty, recipients));
+  }
+
+  private Optional<NoticeView.Notified> alreadyNotified(
+      ReviewStatus review, Step.Obligation duty, NoticeRecipients recipients) {
+    return NoticeRecipients.sent(opened.caseFile(), opened.assessment(), review, duty).stream()
+        .reduce((first, last) -> last)
+        .filter(last -> !recipients.told().isEmpty())
+        .map(last -> new NoticeView.Notified(last.happened(), named(recipients.told())));
+  }
+
+  private Optional<Sending> sending(String about) {
+    List<OutboxRow> rows =
+        unsettled(MailEnqueuer.of(request)).stream()
+            .filter(row -> row.subject().equals(opened.row().id()) && row.about().equals(about))
+            .toList();
+    return rows.stream()
+        .map(OutboxRow::queuedAt)
+        .min(Comparator.naturalOrder())
+        .map(
+            since ->
+                new Sending(
+                    since,
+                    who(rows, row -> row.state() == State.WAITING),
+                    who(rows, row -> row.state() == State.FAILED)));
+  }
+
+  private List<Person> who(List<OutboxRow> rows, Predicate<OutboxRow> which) {
+    return named(rows.stream().filter(which).map(OutboxRow::person).toList());
+  }
+
+  private List<Person> named(Collection<PersonId> people) {
+    return people.stream()
+        .map(
+            person ->
+                new Person(
+                    person, request.data().names().getOrDefault(person.value(), person.value())))
+        .sorted(Comparator.comparing(Person::name))
+        .toList();
+  }
+}

@@ -1,0 +1,121 @@
+package org.candour.application.messaging.mail;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.journal.ProgressEvent.NoticeSent;
+import org.candour.domain.journal.ProgressEvent.StepDone;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * The recipients of a notice. The notice is given once all of them have been notified, by email or
+ * otherwise.
+ *
+ * @param told those already emailed since the event being notified
+ * @param to those who can be emailed and have not been
+ * @param without those not yet notified who have no work email address
+ * @param others the names of recipients that have no user in the partnership to receive the notice
+ */
+public record NoticeRecipients(
+    Set<PersonId> told, Set<PersonId> to, Set<PersonId> without, List<String> others) {
+
+  /** Resolves the recipients from the current state of a case. */
+  public static NoticeRecipients of(
+      MailEnqueuer context,
+      String caseId,
+      CaseFile caseFile,
+      Assessment assessment,
+      ReviewStatus review,
+      Step.Obligation duty) {
+    Comparator<PersonId> byId = Comparator.comparing(PersonId::value);
+    Set<PersonId> told = new TreeSet<>(byId);
+    deliveredByMail(context, caseId, sent(caseFile, assessment, review, duty)).forEach(told::add);
+    Set<PersonId> reached = context.reachablePeople();
+    Set<PersonId> to = new TreeSet<>(byId);
+    Set<PersonId> without = new TreeSet<>(byId);
+    List<String> others = new ArrayList<>();
+    for (Owner who : duty.tells()) {
+      Engine.recipients(caseFile, assessment, review, who).stream()
+          .filter(person -> !told.contains(person))
+          .forEach(person -> (reached.contains(person) ? to : without).add(person));
+      others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, who));
+    }
+    return new NoticeRecipients(told, to, without, others.stream().distinct().toList());
+  }
+
+  /**
+   * Uses the outbox, because an entry lists only the intended recipients, not the actual
+   * deliveries.
+   */
+  private static Stream<PersonId> deliveredByMail(
+      MailEnqueuer context, String caseId, List<KnownEntry> sent) {
+    Set<String> places =
+        sent.stream().map(entry -> Long.toString(entry.place())).collect(Collectors.toSet());
+    return places.isEmpty()
+        ? Stream.empty()
+        : context.tx().repository(OutboxRepository.class).sent(context.p(), caseId).stream()
+            .filter(row -> row.kind().equals(MailKind.NOTICE.code()))
+            .filter(row -> places.contains(row.occurrence()))
+            .map(OutboxRow::person);
+  }
+
+  /**
+   * Returns the entries that sent the notice since the event being notified and since it was last
+   * given. A new decision is notified to everyone again.
+   */
+  static List<KnownEntry> sent(
+      CaseFile caseFile, Assessment assessment, ReviewStatus review, Step.Obligation duty) {
+    List<KnownEntry> knowns =
+        new CaseJournalIndex(assessment.knownAt(), caseFile)
+            .review(review.review())
+            .map(all -> all.reopened(review.type()).of(duty.id()))
+            .orElse(List.of());
+    long since =
+        Stream.concat(
+                knowns.stream()
+                    .filter(entry -> entry.what() instanceof StepDone)
+                    .map(KnownEntry::place),
+                review.steps().stream()
+                    .filter(step -> leadsTo(step, duty, review.type()))
+                    .flatMap(step -> step.place().stream()))
+            .max(Comparator.naturalOrder())
+            .orElse(0L);
+    return knowns.stream()
+        .filter(entry -> entry.what() instanceof NoticeSent && entry.place() > since)
+        .toList();
+  }
+
+  /**
+   * Returns whether the step leads to the notice. Additions to agency returns do not require a new
+   * notice.
+   */
+  private static boolean leadsTo(StepStatus step, Step.Obligation duty, ReviewType type) {
+    return !(step.step().owner() instanceof Owner.ByAgency)
+        && !step.step().id().equals(duty.id())
+        && type.from(step.step().id()).contains(duty.id());
+  }
+
+  /** Returns all email recipients, whether or not their email has been delivered. */
+  Set<PersonId> byMail() {
+    return Stream.concat(told.stream(), to.stream()).collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns whether every recipient has been notified. */
+  public boolean allNotified() {
+    return to.isEmpty() && without.isEmpty() && others.isEmpty();
+  }
+}

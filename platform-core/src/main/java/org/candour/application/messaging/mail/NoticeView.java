@@ -1,0 +1,74 @@
+package org.candour.application.messaging.mail;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.EventTime;
+
+/**
+ * A notice step of the policy, prepared for sending by email.
+ *
+ * @param name the step name
+ * @param says the topic stated in the email
+ * @param to the email recipients
+ * @param without the intended recipients who have no work email address
+ * @param byHand descriptions of the other recipients, who must be notified manually
+ * @param asks whether recording the step requires answers, so that an email cannot complete it
+ * @param sending the delivery progress, while sending is under way
+ * @param told the earlier recipients, if others remain to be notified
+ */
+public record NoticeView(
+    String review,
+    String step,
+    String name,
+    String says,
+    List<Person> to,
+    List<Person> without,
+    List<String> byHand,
+    boolean asks,
+    Optional<Sending> sending,
+    Optional<Notified> told) {
+  public NoticeView {
+    to = List.copyOf(to);
+    without = List.copyOf(without);
+    byHand = List.copyOf(byHand);
+  }
+
+  /** A person with their display name. */
+  public record Person(PersonId person, String name) {}
+
+  /**
+   * A notice that has been sent but does not yet count as given.
+   *
+   * @param waits the recipients whose email is still queued
+   * @param failed the recipients whose email failed and will not be retried automatically
+   */
+  public record Sending(Instant since, List<Person> waits, List<Person> failed) {
+    public Sending {
+      waits = List.copyOf(waits);
+      failed = List.copyOf(failed);
+    }
+  }
+
+  /**
+   * The recipients already notified by email.
+   *
+   * @param last when the notice was most recently sent
+   */
+  public record Notified(EventTime last, List<Person> people) {
+    public Notified {
+      people = List.copyOf(people);
+    }
+  }
+
+  public boolean canBeSent() {
+    return !to.isEmpty() && !asks && sending.isEmpty();
+  }
+
+  /** Returns the names of the recipients who must be notified other than by email. */
+  public List<String> manualRecipients() {
+    return Stream.concat(without.stream().map(Person::name), byHand.stream()).toList();
+  }
+}

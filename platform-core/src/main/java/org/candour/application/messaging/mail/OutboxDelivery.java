@@ -1,0 +1,103 @@
+package org.candour.application.messaging.mail;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.common.request.Clocks;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.PendingWorkRepository;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.admin.SandboxId;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * Outbox delivery logic shared by emails and webhooks: leasing, and recording success or failure.
+ */
+public record OutboxDelivery(Store store, InstantSource clock) {
+  /**
+   * How long a claimed message stays reserved. Longer than one delivery can take with all its
+   * timeouts.
+   */
+  public static final Duration CLAIM = Duration.ofMinutes(15);
+
+  /**
+   * Acquires the lease and returns the partnerships with messages due, or none if another node
+   * holds it. Sandboxes are excluded.
+   *
+   * @param holder the name of this node
+   * @param length the duration of the lease
+   */
+  public List<PartnershipId> acquirePartnerships(
+      Function<PendingWorkRepository, List<PartnershipId>> due,
+      String lease,
+      String holder,
+      Duration length) {
+    return store.inTransactionWithRetry(
+        tx ->
+            tx.repository(LeaseRepository.class).tryLease(lease, holder, length)
+                ? due.apply(tx.repository(PendingWorkRepository.class)).stream()
+                    .filter(partnership -> !SandboxId.isSandbox(partnership))
+                    .toList()
+                : List.of());
+  }
+
+  /**
+   * Marks a message as delivered. Retries until the commit is certain, because otherwise the
+   * message would be sent again.
+   */
+  public void markSent(PartnershipId partnership, String id) {
+    store.inIdempotentTransaction(
+        tx -> {
+          end(tx, partnership, id, OutboxRow.State.SENT, "", Clocks.now(clock, partnership, tx));
+          return id;
+        });
+  }
+
+  /**
+   * Records a failed delivery. A transient failure is retried for up to three days.
+   *
+   * @param permanent whether the failure is permanent
+   * @return the time of the next retry; empty if manual action is needed
+   */
+  public Optional<Instant> markFailed(
+      PartnershipId partnership, String id, String why, boolean permanent) {
+    return markFailed(partnership, id, why, permanent, Duration.ZERO);
+  }
+
+  /** Records a failed delivery whose retry must wait at least this long. */
+  public Optional<Instant> markFailed(
+      PartnershipId partnership, String id, String why, boolean permanent, Duration wait) {
+    return store.inIdempotentTransaction(
+        tx -> {
+          Instant now = Clocks.now(clock, partnership, tx);
+          Optional<Instant> next =
+              permanent
+                  ? Optional.empty()
+                  : tx.repository(OutboxRepository.class).of(partnership, id).stream()
+                      .findFirst()
+                      .flatMap(row -> RetrySchedule.next(row, now))
+                      .map(due -> due.isBefore(now.plus(wait)) ? now.plus(wait) : due);
+          next.ifPresentOrElse(
+              then -> tx.repository(OutboxRepository.class).retryLater(partnership, id, why, then),
+              () -> end(tx, partnership, id, OutboxRow.State.FAILED, why, now));
+          return next;
+        });
+  }
+
+  private static void end(
+      Store.Tx tx,
+      PartnershipId partnership,
+      String id,
+      OutboxRow.State how,
+      String why,
+      Instant now) {
+    List<String> ids =
+        tx.repository(OutboxRepository.class).of(partnership, id).stream()
+            .map(OutboxRow::id)
+            .toList();
+    tx.repository(OutboxRepository.class).end(partnership, ids, how, why, now);
+  }
+}

@@ -1,0 +1,205 @@
+package org.candour.application.messaging.mail;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.participants.PendingTask;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Words notices and overdue alerts for the recipients named by the policy, who may not be involved
+ * in the case. A recipient without access is not given its reference, and is told whom to ask.
+ */
+record PolicyRecipientMailRenderer(
+    Instant now, MailSender sender, OutboxRow row, String reference, LoadedCase loaded) {
+  Optional<MailItem> render() {
+    if (Engine.access(loaded.caseFile()).excluded().containsKey(row.person())) {
+      return Optional.empty();
+    }
+    Optional<MailItem> item =
+        MailKind.of(row.kind()) == MailKind.NOTICE
+            ? notice()
+            : ActionNotifier.isAction(row.about()) ? overdueAction() : overdueTask();
+    return hasAccess() && mustDeclare() ? item.map(MailItem::withDeclarationFirst) : item;
+  }
+
+  private boolean hasAccess() {
+    return Engine.checkAccess(loaded.caseFile(), loaded.assessment(), row.person()).open();
+  }
+
+  private boolean mustDeclare() {
+    return !Engine.outstandingDeclarations(loaded.caseFile(), loaded.assessment(), row.person())
+        .isEmpty();
+  }
+
+  private MailItem item(String subject, String opening, MailItem.Link link, String... closing) {
+    MailKind kind = MailKind.of(row.kind());
+    return hasAccess()
+        ? MailItem.of(kind, subject + " (" + reference + ")", opening, link, closing)
+        : MailItem.of(
+            kind,
+            subject,
+            opening,
+            MailItem.Link.home(),
+            "You do not have access to this case. To find out more, "
+                + sender.contactPhrase()
+                + ".");
+  }
+
+  private MailItem.Link caseLink(String text) {
+    return MailItem.Link.to(text, "cases", reference);
+  }
+
+  /** Words a notice only while the step is outstanding and the person is still a recipient. */
+  private Optional<MailItem> notice() {
+    ReviewStepKey key = NoticeQueries.step(row);
+    return loaded
+        .assessment()
+        .review(key.review())
+        .flatMap(
+            review ->
+                review
+                    .step(key.step())
+                    .filter(step -> !step.isDone() && isRecipient(review, step))
+                    .map(step -> notice(review, step.step())));
+  }
+
+  private boolean isRecipient(ReviewStatus review, StepStatus step) {
+    return step.step() instanceof Step.Obligation duty
+        && duty.tells().stream()
+            .anyMatch(
+                who ->
+                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who)
+                        .contains(row.person()));
+  }
+
+  private MailItem notice(ReviewStatus review, Step step) {
+    String topic = NoticeQueries.topic(review, step);
+    return announcedDecision(review, step)
+        .filter(decision -> hasAccess())
+        .map(decision -> decisionNotice(review, decision))
+        .orElseGet(
+            () ->
+                item(
+                    "For your information: " + topic.replaceFirst("\\.$", ""),
+                    Sentence.withFullStop(topic),
+                    caseLink("Open the case")));
+  }
+
+  /** Returns the decision that a notice to the agencies involved directly follows. */
+  private static Optional<StepStatus> announcedDecision(ReviewStatus review, Step notice) {
+    boolean toAgencies =
+        notice instanceof Step.Obligation duty
+            && duty.tells().stream().anyMatch(Owner.ByAgency.class::isInstance);
+    return notice.guard().after().stream()
+        .flatMap(after -> review.step(after.step()).stream())
+        .filter(
+            step -> toAgencies && step.step() instanceof Step.Decision && step.met().isPresent())
+        .findFirst();
+  }
+
+  private MailItem decisionNotice(ReviewStatus review, StepStatus decision) {
+    CaseFile caseFile = loaded.caseFile();
+    Authority authority = Authority.at(now, caseFile.frameworks(), caseFile.appointments());
+    ActionOwners owners = ActionOwners.of(caseFile, authority);
+    List<LocalDate> actionsDue =
+        loaded.assessment().plan().actions().stream()
+            .filter(
+                action ->
+                    action.state().isOpen() && owners.isAssignedTo(row.person(), action, true))
+            .map(ActionStatus::by)
+            .sorted()
+            .toList();
+    boolean hasTasks =
+        PendingTask.in(loaded.assessment()).stream()
+            .anyMatch(task -> task.isFor(row.person(), caseFile, authority, loaded.assessment()));
+    return item(
+        review.type().name() + " decision",
+        "Thank you for contributing to this review. "
+            + Sentence.capitalise(decision.step().owner().said())
+            + " reached a decision on "
+            + MailDates.full(decision.met().orElseThrow().day())
+            + ".",
+        caseLink(actionsDue.isEmpty() ? "Read the decision" : "Read the decision and your actions"),
+        nextSteps(actionsDue, hasTasks));
+  }
+
+  private static String nextSteps(List<LocalDate> actionsDue, boolean hasTasks) {
+    if (actionsDue.isEmpty()) {
+      return hasTasks
+          ? "You still have a task to complete in this case."
+          : "You do not need to do anything further.";
+    }
+    return (actionsDue.size() == 1
+            ? "Your agency has 1 action, due on "
+            : "Your agency has " + actionsDue.size() + " actions. The first is due on ")
+        + MailDates.brief(actionsDue.get(0))
+        + ".";
+  }
+
+  private Optional<MailItem> overdueTask() {
+    return PendingTask.in(loaded.assessment()).stream()
+        .filter(task -> task.code().equals(row.about()))
+        .findFirst()
+        .flatMap(
+            task ->
+                task.lastDay()
+                    .filter(day -> day.isBefore(LondonTime.dayOf(now)))
+                    .map(
+                        day ->
+                            overdue(
+                                task.name(), task.owner().said(), day, caseLink("Open the case"))));
+  }
+
+  /** Words an overdue action by number and owner only, without its text. */
+  private Optional<MailItem> overdueAction() {
+    String number = ActionNotifier.number(row.about());
+    return loaded
+        .assessment()
+        .plan()
+        .action(ActionNotifier.action(row.about()))
+        .filter(action -> action.isOverdue(LondonTime.dayOf(now)))
+        .map(
+            action ->
+                overdue(
+                    "Action " + number,
+                    agencyName(action.agency()),
+                    action.by(),
+                    MailItem.Link.to("Open the action", "cases", reference, "actions", number)));
+  }
+
+  private MailItem overdue(String name, String owner, LocalDate due, MailItem.Link link) {
+    return item(
+        "Overdue from " + owner + " since " + MailDates.brief(due) + ": " + name,
+        "“"
+            + name
+            + "” was due from "
+            + owner
+            + " by "
+            + MailDates.full(due)
+            + " and is still outstanding. Please follow it up with them.",
+        link);
+  }
+
+  private String agencyName(String id) {
+    return loaded
+        .caseFile()
+        .frameworks()
+        .on(LondonTime.dayOf(now))
+        .map(framework -> framework.register().agencyName(id))
+        .orElse(id);
+  }
+}

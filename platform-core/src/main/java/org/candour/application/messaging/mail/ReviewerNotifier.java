@@ -1,0 +1,80 @@
+package org.candour.application.messaging.mail;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.validation.KnownEntry;
+
+/** Emails a reviewer about an appointment or a written request, and its sender about the reply. */
+public final class ReviewerNotifier {
+  private static final String KEY_PREFIX = "reviewer#";
+
+  private ReviewerNotifier() {}
+
+  /** Queues an email about the entry with this sequence number. */
+  public static void enqueue(
+      CommandContext context, String caseId, Collection<PersonId> people, long place) {
+    MailEnqueuer.of(context.request())
+        .enqueue(people, MailKind.YOURS, caseId, KEY_PREFIX + place, Long.toString(place));
+  }
+
+  static boolean handles(String about) {
+    return about.startsWith(KEY_PREFIX);
+  }
+
+  /** Returns empty if the entry was withdrawn or the request has been answered. */
+  static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
+    long place = Long.parseLong(row.about().substring(KEY_PREFIX.length()));
+    List<KnownEntry> journal = KnownEntry.upTo(Instant.MAX, loaded.journal().entries());
+    return journal.stream()
+        .filter(entry -> entry.place() == place && entry.isActive())
+        .findFirst()
+        .flatMap(entry -> item(entry, journal, reference));
+  }
+
+  private static Optional<MailItem> item(
+      KnownEntry entry, List<KnownEntry> journal, String reference) {
+    if (entry.what() instanceof CommissionEvent.ReviewerAsked asked) {
+      return Commission.of(journal, asked.review())
+          .request(entry.place())
+          .filter(request -> request.reply().isEmpty())
+          .map(
+              request ->
+                  item(
+                      "Action needed: reply to a written request",
+                      "You have a written request about your review."
+                          + asked
+                              .by()
+                              .map(day -> " Please reply by " + MailDates.full(day) + ".")
+                              .orElse(""),
+                      "Read the request and reply",
+                      reference));
+    }
+    return Optional.of(
+        entry.what() instanceof CommissionEvent.ReviewerAppointed
+            ? item(
+                "You have been appointed to a review",
+                "You have been appointed to lead a review, and can now read its papers.",
+                "Open your review",
+                reference)
+            : item(
+                "The reviewer has replied",
+                "The reviewer has replied to your written request.",
+                "Read the reply",
+                reference));
+  }
+
+  private static MailItem item(String subject, String opening, String link, String reference) {
+    return MailItem.of(
+        MailKind.YOURS,
+        subject + " (" + reference + ")",
+        opening,
+        MailItem.Link.to(link, "cases", reference, "reviewer"));
+  }
+}

@@ -1,0 +1,83 @@
+package org.candour.application.messaging.mail;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.admin.SandboxId;
+import org.candour.domain.body.Organisation;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.participants.PendingTask;
+
+/**
+ * Sends an organisation's team mailbox a copy of each request and chase. The outbox holds rows for
+ * people only, so such a row belongs to the person whose command caused it.
+ */
+record TeamMailboxNotifier(MailEnqueuer context) {
+  private static final String PREFIX = "mailbox/";
+
+  static boolean handles(OutboxRow row) {
+    return row.about().startsWith(PREFIX);
+  }
+
+  /** Enqueues a separate email if the task's owner is an organisation with a team mailbox. */
+  void enqueue(PendingTask task, MailKind kind, String caseId, String occurrence, PersonId author) {
+    if (SandboxId.isSandbox(context.p())
+        || organisation(task.code()).flatMap(Organisation::mailbox).isEmpty()) {
+      return;
+    }
+    OutboxRow row =
+        OutboxRow.of(
+            Ids.next(context.now()),
+            author,
+            kind.code(),
+            caseId,
+            PREFIX + task.code(),
+            occurrence,
+            context.now());
+    context
+        .tx()
+        .repository(OutboxRepository.class)
+        .put(context.p(), List.of(row.unbatched(context.now().plus(MailEnqueuer.QUIET_PERIOD))));
+  }
+
+  /** Returns the organisation named at the end of a task's code or of a row's {@code about}. */
+  Optional<Organisation> organisation(String code) {
+    return context.data().directory().all().stream()
+        .filter(
+            organisation -> code.endsWith("/" + new Owner.OfAgency(organisation.id(), "").code()))
+        .findFirst();
+  }
+
+  /** Renders the email. Empty if the return is no longer outstanding or the mailbox is gone. */
+  Optional<RenderedMail> render(OutboxRow row, Framework framework, MailSender sender) {
+    return organisation(row.about())
+        .filter(organisation -> organisation.mailbox().isPresent())
+        .flatMap(
+            organisation ->
+                new MailItemRenderer(context, sender)
+                    .outstandingTask(row, row.about().substring(PREFIX.length()))
+                    .map(
+                        item ->
+                            item.withOpening(
+                                "This copy is for your team mailbox. Only a named contact can sign in"
+                                    + " to respond. If you do not have one, please "
+                                    + sender.contactPhrase()
+                                    + "."))
+                    .map(
+                        item ->
+                            new RenderedMail(
+                                context.p(),
+                                row.mail(),
+                                row.person(),
+                                organisation.displayName(),
+                                organisation.mailbox().orElseThrow(),
+                                framework.name(),
+                                sender,
+                                List.of(item),
+                                List.of(),
+                                Optional.empty(),
+                                Optional.empty())));
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.application.messaging.webhooks;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.crypto.AesGcmCipher;
+import org.candour.application.common.crypto.PartnershipKeys;
+import org.candour.application.common.store.webhooks.WebhookRow;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+
+/**
+ * Encrypts and decrypts a webhook's URL and secrets, so that they cannot be read from the database
+ * alone.
+ */
+record WebhookCipher(PartnershipKeys keys, PartnershipId p, String id) {
+  private static final String PURPOSE = "callbacks";
+
+  private AesGcmCipher cipher(String what) {
+    return AesGcmCipher.of(keys.of(p, PURPOSE), what + " " + id);
+  }
+
+  ByteString encryptAddress(String address) {
+    return cipher("address").encrypt(ByteString.utf8(address));
+  }
+
+  ByteString encryptSecret(WebhookSecret secret) {
+    return cipher("secret").encrypt(secret.key());
+  }
+
+  /**
+   * A webhook's decrypted URL and signing secrets.
+   *
+   * @param secrets the currently valid secrets
+   */
+  record Decrypted(URI address, List<WebhookSecret> secrets) {}
+
+  /** Returns empty if the row was encrypted with a key other than the current one. */
+  Optional<Decrypted> decrypt(WebhookRow row, Instant now) {
+    List<WebhookSecret> secrets =
+        Stream.concat(
+                Stream.of(row.secret()),
+                row.earlier().filter(earlier -> now.isBefore(earlier.until())).stream()
+                    .map(WebhookRow.Earlier::secret))
+            .flatMap(secret -> cipher("secret").decrypt(secret).stream())
+            .map(WebhookSecret::new)
+            .toList();
+    return secrets.isEmpty()
+        ? Optional.empty()
+        : cipher("address")
+            .decrypt(row.address())
+            .map(address -> new Decrypted(URI.create(address.utf8()), secrets));
+  }
+}

@@ -1,5 +1,0 @@
-/** Shared case notes, and users' private notes and self-set tasks. */
-@NullMarked
-package org.candour.application.notes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The directory of named organisations and their contacts. */
-@NullMarked
-package org.candour.application.organisations;
-
-import org.jspecify.annotations.NullMarked;

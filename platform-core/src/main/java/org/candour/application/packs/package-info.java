@@ -1,8 +1,0 @@
-/**
- * Packs: all the papers for a meeting or review, as one web page and one PDF with the same page
- * numbers. Each reader's copy is limited to what they may see of the case on that day.
- */
-@NullMarked
-package org.candour.application.packs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,194 @@
+package org.candour.application.people.auth;
+
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.crypto.AesGcmCipher;
+import org.candour.application.common.crypto.Secret;
+import org.candour.application.common.store.Store;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+
+/**
+ * Manages browser sessions. Each is identified by the hash of a secret that only the browser holds.
+ * It is looked up on every request, so ending it takes effect on all nodes at once.
+ */
+@SingletonBean
+public class SessionService {
+  private static final String TICKET = "ticket";
+  private static final int HANDLE_LENGTH = 16;
+
+  /** How long an ended session is retained, so that a late form can be saved for its user. */
+  private static final Duration ENDED_SESSION_RETENTION = Duration.ofDays(1);
+
+  /**
+   * How many times per idle period the last-seen time is updated, to avoid a write on every
+   * request.
+   */
+  private static final int UPDATES_PER_IDLE_PERIOD = 30;
+
+  private final Store store;
+  private final InstantSource clock;
+  private final SessionLimits limits;
+
+  @Inject
+  public SessionService(Store store, InstantSource clock, SessionLimits limits) {
+    this.store = store;
+    this.clock = clock;
+    this.limits = limits;
+  }
+
+  /**
+   * Starts a session for a user who has just authenticated and returns a fresh secret for their
+   * browser.
+   *
+   * @param ticket what the identity provider needs to end its own session at sign-out
+   */
+  public Secret begin(PersonId person, Optional<String> ticket) {
+    Secret secret = Secret.generate();
+    Instant now = now();
+    SessionRow row =
+        new SessionRow(
+            secret.hash(),
+            person,
+            now,
+            now,
+            Optional.empty(),
+            ticket.map(ByteString::utf8).map(cipher(secret)::encrypt));
+    store.inIdempotentTransaction(
+        tx -> {
+          if (tx.repository(SessionRepository.class).find(row.id()).isEmpty()) {
+            tx.repository(SessionRepository.class).begin(row);
+          }
+          return tx.repository(SessionRepository.class)
+              .deleteStartedBefore(now.minus(limits.longest()).minus(ENDED_SESSION_RETENTION));
+        });
+    return secret;
+  }
+
+  /** Returns the session's state and extends its idle timeout. */
+  public Optional<SessionState> touch(Secret secret) {
+    Instant now = now();
+    return store.inIdempotentTransaction(
+        tx -> {
+          Optional<SessionRow> row = tx.repository(SessionRepository.class).find(secret.hash());
+          boolean write =
+              row.filter(r -> SessionState.of(r, limits, now).signedIn())
+                  .filter(
+                      r ->
+                          !now.isBefore(
+                              r.seenAt().plus(limits.idle().dividedBy(UPDATES_PER_IDLE_PERIOD))))
+                  .isPresent();
+          if (write) {
+            tx.repository(SessionRepository.class).touch(secret.hash(), now);
+          }
+          return row.map(r -> SessionState.of(write ? withLastSeen(r, now) : r, limits, now));
+        });
+  }
+
+  /** Returns the session's state without extending it. */
+  public Optional<SessionState> peek(Secret secret) {
+    Instant now = now();
+    return store.inIdempotentTransaction(
+        tx ->
+            tx.repository(SessionRepository.class)
+                .find(secret.hash())
+                .map(r -> SessionState.of(r, limits, now)));
+  }
+
+  /** The ticket that the session began with; empty in the demo and after signing out. */
+  public Optional<String> ticket(Secret secret) {
+    return store
+        .inIdempotentTransaction(tx -> tx.repository(SessionRepository.class).find(secret.hash()))
+        .flatMap(SessionRow::ticket)
+        .flatMap(cipher(secret)::decrypt)
+        .map(ByteString::utf8);
+  }
+
+  /** Ends the session and returns the ticket for signing out at the identity provider. */
+  public Optional<String> end(Secret secret) {
+    Instant now = now();
+    return store
+        .inTransactionWithRetry(
+            tx -> {
+              Optional<SessionRow> row = tx.repository(SessionRepository.class).find(secret.hash());
+              return tx.repository(SessionRepository.class).end(secret.hash(), now)
+                  ? row.flatMap(SessionRow::ticket)
+                  : Optional.<ByteString>empty();
+            })
+        .flatMap(cipher(secret)::decrypt)
+        .map(ByteString::utf8);
+  }
+
+  /** Lists the user's active sessions, newest first. */
+  public List<ActiveSession> activeSessions(Secret here) {
+    Instant now = now();
+    return store.inTransactionWithRetry(
+        tx ->
+            activeRows(tx, here, now).stream()
+                .map(
+                    row ->
+                        new ActiveSession(
+                            handle(row),
+                            row.startedAt(),
+                            row.seenAt(),
+                            row.id().equals(here.hash())))
+                .toList());
+  }
+
+  /**
+   * Ends the user's other sessions, never the current one.
+   *
+   * @param handle the session to end; empty for all
+   * @return the number ended
+   */
+  public int endOtherSessions(Secret here, Optional<String> handle) {
+    Instant now = now();
+    return store.inTransactionWithRetry(
+        tx ->
+            (int)
+                activeRows(tx, here, now).stream()
+                    .filter(row -> !row.id().equals(here.hash()))
+                    .filter(row -> handle.map(handle(row)::equals).orElse(true))
+                    .filter(row -> tx.repository(SessionRepository.class).end(row.id(), now))
+                    .count());
+  }
+
+  private List<SessionRow> activeRows(Store.Tx tx, Secret here, Instant now) {
+    return tx.repository(SessionRepository.class).find(here.hash()).stream()
+        .filter(row -> SessionState.of(row, limits, now).signedIn())
+        .flatMap(row -> tx.repository(SessionRepository.class).findActive(row.person()).stream())
+        .filter(row -> SessionState.of(row, limits, now).signedIn())
+        .toList();
+  }
+
+  /**
+   * Derives a public handle by hashing the row's key, which is itself the hash of the browser's
+   * secret.
+   */
+  private static String handle(SessionRow row) {
+    return Secret.hash(row.id().array()).hex().substring(0, HANDLE_LENGTH);
+  }
+
+  public SessionLimits limits() {
+    return limits;
+  }
+
+  private static SessionRow withLastSeen(SessionRow row, Instant now) {
+    return new SessionRow(
+        row.id(), row.person(), row.startedAt(), now, row.endedAt(), row.ticket());
+  }
+
+  private static AesGcmCipher cipher(Secret secret) {
+    return AesGcmCipher.of(secret, TICKET, TICKET);
+  }
+
+  private Instant now() {
+    return clock.instant().truncatedTo(ChronoUnit.MICROS);
+  }
+}

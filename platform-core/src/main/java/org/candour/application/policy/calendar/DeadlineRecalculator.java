@@ -1,0 +1,117 @@
+package org.candour.application.policy.calendar;
+
+import jakarta.inject.Inject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.Clocks;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.CaseAccessProjection;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.common.store.PartnershipActivity;
+import org.candour.application.common.store.PendingWorkRepository;
+import org.candour.application.common.store.Store;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+
+/**
+ * Recalculates the deadlines of open cases after their partnership's calendar changes.
+ *
+ * <p>Each case stores the calendar it was calculated with. The work therefore resumes after any
+ * interruption, and also finds cases written concurrently with the old calendar.
+ */
+@SingletonBean
+public class DeadlineRecalculator {
+  private static final String LEASE = "reckoned-again";
+  private static final int BATCH_SIZE = 200;
+
+  private final Store store;
+  private final ReferenceDataCache cache;
+  private final InstantSource clock;
+
+  @Inject
+  public DeadlineRecalculator(Store store, ReferenceDataCache cache, InstantSource clock) {
+    this.store = store;
+    this.cache = cache;
+    this.clock = clock;
+  }
+
+  /**
+   * Acquires the lease and returns each partnership's calendar revision, or none if another node
+   * holds it.
+   *
+   * @param holder the name of this node
+   * @param length the duration of the lease
+   */
+  public Map<PartnershipId, Long> acquirePartnerships(String holder, Duration length) {
+    return store.inTransactionWithRetry(
+        tx ->
+            tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length)
+                ? tx.repository(PendingWorkRepository.class).calendarRevisions()
+                : Map.of());
+  }
+
+  /** Returns every partnership's activity. */
+  public List<PartnershipActivity> activity() {
+    return store.inTransactionWithRetry(
+        tx -> tx.repository(PendingWorkRepository.class).activity());
+  }
+
+  /** Renews the lease. Returns false if another node now holds it. */
+  public boolean renewLease(String holder, Duration length) {
+    return store.inTransactionWithRetry(
+        tx -> tx.repository(LeaseRepository.class).tryLease(LEASE, holder, length));
+  }
+
+  /**
+   * Returns the ids of the next batch of open cases that were calculated with a different calendar.
+   *
+   * @param after the last id of the previous batch; empty for the first
+   */
+  public List<String> next(PartnershipId partnership, String after) {
+    return store.inTransactionWithRetry(
+        tx -> {
+          PartnershipData data =
+              new PartnershipData(partnership, tx, cache, Clocks.now(clock, partnership, tx));
+          return tx
+              .cases()
+              .withOutdatedCalendar(partnership, data.calendar().toString(), after, BATCH_SIZE)
+              .stream()
+              .map(CaseRow::id)
+              .toList();
+        });
+  }
+
+  /** Recalculates one case. Returns false if it was modified concurrently. */
+  public boolean recalculate(PartnershipId partnership, String id) {
+    return store.inTransactionWithRetry(
+        tx -> {
+          Instant now = Clocks.now(clock, partnership, tx);
+          PartnershipData data = new PartnershipData(partnership, tx, cache, now);
+          CaseRow row = tx.cases().byId(partnership, id).orElseThrow();
+          if (!tx.cases().lock(partnership, row)) {
+            return false;
+          }
+          LoadedCase loaded = data.cases().load(row, now);
+          CaseFile caseFile = loaded.caseFile();
+          Assessment after = loaded.assessment();
+          new JournalWriter(partnership, tx, now)
+              .updateCase(
+                  id,
+                  after,
+                  loaded.journal().head(),
+                  CaseAccessProjection.of(Engine.parties(caseFile, after), Engine.access(caseFile)),
+                  caseFile.calendar());
+          return true;
+        });
+  }
+}

@@ -1,5 +1,0 @@
-/** Prepares, checks, publishes and withdraws releases, and serves them to the public. */
-@NullMarked
-package org.candour.application.publication;
-
-import org.jspecify.annotations.NullMarked;

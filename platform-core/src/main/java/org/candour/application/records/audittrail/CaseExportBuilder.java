@@ -1,0 +1,205 @@
+package org.candour.application.records.audittrail;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.ExportEntrySelector;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredCalendar;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.common.store.StoredFramework;
+import org.candour.application.common.store.learning.SurveyRepository;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.proof.AuditEntryRow;
+import org.candour.proof.AuditValueRow;
+import org.candour.proof.ByteString;
+import org.candour.proof.ExportBuilder;
+import org.candour.proof.ExportBuilder.EntryWithPath;
+import org.candour.proof.ExportBuilder.LeafWithPath;
+import org.candour.proof.MerkleLeaf;
+import org.candour.proof.PartnershipMerkleTree;
+import org.candour.proof.SignedTreeHead;
+import org.candour.proof.SigningKey;
+
+/**
+ * Builds one export within a transaction.
+ *
+ * <p>It includes every entry of the case, with hidden ones represented only by their hash so that
+ * the chain and its head can be verified. From each body it includes the entries on which a
+ * decision depends.
+ *
+ * @param view the case as the caller may see it
+ * @param decision the decision to prove; empty for the whole case
+ */
+record CaseExportBuilder(
+    PartnershipId p,
+    Store.Tx tx,
+    PartnershipData data,
+    CaseView view,
+    Optional<JournalEntry> decision,
+    Instant now) {
+
+  byte[] zip(SigningKey key) {
+    SignedTreeHead head =
+        tx.repository(TreeHeadRepository.class)
+            .newest(p)
+            .orElseThrow(
+                () -> new IllegalStateException("No tree head of " + p + " is signed yet"));
+    PartnershipMerkleTree tree = new PartnershipMerkleTree();
+    tx.repository(TreeHeadRepository.class).leaves(p).forEach(tree::put);
+    List<JournalEntry> shown = new ExportEntrySelector(view, decision).entries();
+    // a partly withheld entry is exported as a hash only, because its bytes contain the answers
+    Set<Long> places =
+        shown.stream()
+            .map(JournalEntry::place)
+            .filter(place -> !view.partly().contains(place))
+            .collect(Collectors.toCollection(HashSet::new));
+    places.removeAll(withUnprovenErasures(places));
+    List<StoredEntry> stored = tx.journals().of(p, view.id());
+    List<EntryWithPath> entries = new ArrayList<>();
+    stored.forEach(
+        e -> entries.add(new EntryWithPath(row(e, places.contains(e.place())), Optional.empty())));
+    Map<String, List<EntryWithPath>> bodies = new TreeMap<>();
+    new SittingEvidenceSelector(p, tx, data, tree).of(shown).forEach(bodies::put);
+    bodies.values().forEach(entries::addAll);
+    Set<String> leaves = new TreeSet<>(bodies.keySet());
+    leaves.add(MerkleLeaf.Kind.JOURNAL.code() + " " + view.id());
+    ExportBuilder export =
+        ExportBuilder.start(
+            p.value(), view.id(), view.reference(), decision.map(JournalEntry::place), now);
+    addVersionTexts(stored, places, export, leaves);
+    return export
+        .addJournals(entries, values(places))
+        .addSignedHead(head, placed(tree, leaves), tx.repository(TreeHeadRepository.class).keys(p))
+        .put("READ-ME.txt", ExportReadMe.text(view.reference(), decision.isPresent()))
+        .put(
+            "summary.txt",
+            new ExportSummary(view, shown, decision, facts(shown), now).text() + surveys())
+        .zip(key);
+  }
+
+  private String surveys() {
+    return decision.isPresent()
+        ? ""
+        : new SurveyExport(p, tx.repository(SurveyRepository.class), view, LondonTime.dayOf(now))
+            .text();
+  }
+
+  /**
+   * Entries with a value that was erased by an entry that the reader may not see in full. They are
+   * given by their hash too, because the verifier rejects an erasure that the file does not
+   * explain.
+   */
+  private Set<Long> withUnprovenErasures(Set<Long> places) {
+    return data.cases().load(view.id(), now).journal().entries().stream()
+        .filter(entry -> !places.contains(entry.place()))
+        .flatMap(
+            entry ->
+                entry.what() instanceof ErasureEvent.ValuesErased erasure
+                    ? erasure.erased().stream()
+                    : Stream.empty())
+        .map(ErasureEvent.Erasure::place)
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the facts as known at the time of the decision, without those erased since. */
+  private Facts facts(List<JournalEntry> shown) {
+    return decision
+        .map(
+            d -> {
+              List<JournalEntry> before =
+                  shown.stream().filter(e -> e.place() < d.place()).toList();
+              Instant then = d.metadata().recorded();
+              PartnershipData.Journal known =
+                  new PartnershipData.Journal(before, ByteString.of(new byte[0]));
+              return Engine.assess(data.asCaseFile(view.id(), known), then, then).facts();
+            })
+        .orElseGet(Facts::none);
+  }
+
+  static AuditEntryRow row(StoredEntry e, boolean shown) {
+    return new AuditEntryRow(
+        e.subject(),
+        e.place(),
+        e.format(),
+        e.previous(),
+        e.hash(),
+        shown ? Optional.of(e.content()) : Optional.empty(),
+        Map.of());
+  }
+
+  private List<AuditValueRow> values(Set<Long> places) {
+    return tx.journals().values(p, view.id()).stream()
+        .filter(v -> places.contains(v.place()))
+        .map(
+            v ->
+                new AuditValueRow(
+                    v.subject(), v.place(), v.id(), v.salt(), v.content(), v.erasedAt(), false))
+        .toList();
+  }
+
+  /** Adds the framework and calendar versions against which the exported entries were validated. */
+  private void addVersionTexts(
+      List<StoredEntry> stored, Set<Long> places, ExportBuilder export, Set<String> leaves) {
+    List<StoredEntry> shown = stored.stream().filter(e -> places.contains(e.place())).toList();
+    Set<Integer> frameworks =
+        shown.stream().map(StoredEntry::framework).collect(Collectors.toSet());
+    Set<Integer> calendars = shown.stream().map(StoredEntry::calendar).collect(Collectors.toSet());
+    for (StoredFramework storedFramework : tx.partnerships().frameworks(p)) {
+      if (frameworks.contains(storedFramework.version())) {
+        text(
+            MerkleLeaf.Kind.FRAMEWORK,
+            storedFramework.version(),
+            storedFramework.text(),
+            export,
+            leaves);
+      }
+    }
+    for (StoredCalendar storedCalendar : tx.partnerships().calendars(p)) {
+      if (calendars.contains(storedCalendar.version())) {
+        text(
+            MerkleLeaf.Kind.CALENDAR,
+            storedCalendar.version(),
+            storedCalendar.body(),
+            export,
+            leaves);
+      }
+    }
+  }
+
+  private static void text(
+      MerkleLeaf.Kind kind,
+      int version,
+      ByteString text,
+      ExportBuilder export,
+      Set<String> leaves) {
+    export.addText(kind, version, text);
+    leaves.add(kind.code() + " " + version);
+  }
+
+  private static List<LeafWithPath> placed(PartnershipMerkleTree tree, Set<String> keys) {
+    return keys.stream()
+        .filter(key -> tree.index(key) >= 0)
+        .map(
+            key -> {
+              int index = tree.index(key);
+              return new LeafWithPath(tree.leaves().get(index), index, tree.path(index));
+            })
+        .toList();
+  }
+}

@@ -1,0 +1,139 @@
+package org.candour.application.records.audittrail;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.ServiceEntries;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.ErasureEvent.ValuesErased;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.RestoreEvent.DatabaseRestored;
+import org.candour.domain.journal.RetentionEvent.RetentionEnded;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * Entries that the service writes itself: that its database was restored, and erasures that
+ * complete a user's earlier decision. They are not validated, because that decision already was.
+ */
+record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+  private static final String REPEATED_ERASURE_REASON =
+      "Erased again after the database was restored from a backup that still contained it.";
+
+  /**
+   * Records the restore and any lost history in the partnership's journal, unless already recorded.
+   * Every restore gets at least one entry.
+   */
+  void recordRestore(DatabaseRestored restored, List<DatabaseRestored> lost) {
+    PartnershipData.Journal own = partnership().journal();
+    List<DatabaseRestored> recorded =
+        own.entries().stream()
+            .map(JournalEntry::what)
+            .filter(DatabaseRestored.class::isInstance)
+            .map(DatabaseRestored.class::cast)
+            .toList();
+    List<JournalEvent> toRecord = new ArrayList<>();
+    for (DatabaseRestored databaseRestored : lost) {
+      if (recorded.stream().noneMatch(other -> same(databaseRestored, other))) {
+        toRecord.add(databaseRestored);
+      }
+    }
+    if (toRecord.isEmpty()
+        && recorded.stream().noneMatch(other -> other.restore().equals(restored.restore()))) {
+      toRecord.add(restored);
+    }
+    if (!toRecord.isEmpty()) {
+      entries()
+          .append(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p), own, toRecord);
+    }
+  }
+
+  private static boolean same(DatabaseRestored databaseRestored, DatabaseRestored other) {
+    return databaseRestored.kept() == other.kept() && databaseRestored.hash().equals(other.hash());
+  }
+
+  /** Erases those of the given values that are present. Returns true if there were any. */
+  boolean eraseAgain(String id, Set<String> values) {
+    return erase(id, values, Map.of("reason", new Value.Text(REPEATED_ERASURE_REASON)));
+  }
+
+  /** The same with another reason, or with none. */
+  boolean erase(String id, Set<String> values, Map<String, Value> reason) {
+    List<StoredEntry> stored = tx.journals().newest(p, id, 1, 0);
+    if (stored.isEmpty()) {
+      return false; // the journal was created after the backup
+    }
+    String kind = stored.get(0).subjectKind().toUpperCase(Locale.ROOT);
+    JournalSubject subject = new JournalSubject(JournalSubject.Kind.valueOf(kind), id);
+    PartnershipData.Journal before = data.journal(subject, id);
+    List<Erasure> erasures =
+        before.entries().stream().flatMap(e -> presentValues(e, values).stream()).toList();
+    if (erasures.isEmpty()) {
+      return false;
+    }
+    ValuesErased what = new ValuesErased(erasures, reason);
+    boolean whole =
+        subject.kind() == JournalSubject.Kind.CASE && wasErasedByRetention(id, before, values);
+    List<JournalEvent> events =
+        whole
+            ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), what)
+            : List.of(what);
+    entries().append(subject, id, before, events);
+    data.eraseValues(id, before.entries(), events, now);
+    if (subject.kind() == JournalSubject.Kind.CASE) {
+      entries().reproject(id, data.journal(subject, id));
+      if (whole) {
+        tx.cases().updateRetention(p, id, RetentionStatus.hold(before.entries()).isPresent(), true);
+      }
+    } else if (subject.kind() == JournalSubject.Kind.PARTNERSHIP) {
+      partnership().reprojectAfterErasure(before);
+    }
+    return true;
+  }
+
+  private static List<Erasure> presentValues(JournalEntry entry, Set<String> values) {
+    return RetentionStatus.personal(entry).stream()
+        .filter(erasure -> values.contains(erasure.value()))
+        .toList();
+  }
+
+  /**
+   * Infers whether the case was erased at the end of retention, since only the value ids are stored
+   * outside the database.
+   *
+   * <p>Such a case must be marked as erased again, or its missing facts would put it back on work
+   * lists.
+   */
+  private boolean wasErasedByRetention(
+      String id, PartnershipData.Journal journal, Set<String> values) {
+    Assessment then = Engine.assess(data.asCaseFile(id, journal), now, now);
+    RetentionStatus retentionStatus =
+        RetentionStatus.of(journal.entries(), then, entries().framework().retention());
+    return retentionStatus.isExpired(LondonTime.dayOf(now))
+        && retentionStatus.personal().stream()
+            .allMatch(erasure -> values.contains(erasure.value()));
+  }
+
+  private PartnershipJournal partnership() {
+    return new PartnershipJournal(p, tx, data, now);
+  }
+
+  private ServiceEntries entries() {
+    return new ServiceEntries(p, tx, data, now);
+  }
+}

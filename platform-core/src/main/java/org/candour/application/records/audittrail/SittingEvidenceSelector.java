@@ -1,0 +1,144 @@
+package org.candour.application.records.audittrail;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.domain.journal.AgendaEvent.InterestDeclared;
+import org.candour.domain.journal.AgendaEvent.ItemConcluded;
+import org.candour.domain.journal.AgendaEvent.ItemListed;
+import org.candour.domain.journal.AttendanceEvent.Arrived;
+import org.candour.domain.journal.AttendanceEvent.ChairTaken;
+import org.candour.domain.journal.AttendanceEvent.Departed;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.DecisionEvent.AttendanceCorrected;
+import org.candour.domain.journal.DecisionEvent.DecisionMade;
+import org.candour.domain.journal.DecisionEvent.DisagreementRaised;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MeetingEvent.MeetingCalled;
+import org.candour.domain.journal.MeetingEvent.MeetingMoved;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.proof.ByteString;
+import org.candour.proof.ExportBuilder.EntryWithPath;
+import org.candour.proof.Merkle;
+import org.candour.proof.MerkleLeaf;
+import org.candour.proof.PartnershipMerkleTree;
+
+/**
+ * Selects, for an export, the entries of body journals on which a case's entries depend: the
+ * meeting's attendance and the case's own item.
+ *
+ * <p>Other cases' items are omitted. The entry at which the sitting was snapshotted is always
+ * included, at least by its hash.
+ */
+record SittingEvidenceSelector(
+    PartnershipId p, Store.Tx tx, PartnershipData data, PartnershipMerkleTree tree) {
+
+  /**
+   * Returns the entries in sequence order with their Merkle inclusion paths, by the key of the
+   * body's leaf.
+   */
+  Map<String, List<EntryWithPath>> of(List<JournalEntry> ofCase) {
+    Map<String, List<Sitting>> byBody = new LinkedHashMap<>();
+    for (JournalEntry entry : ofCase) {
+      sitting(entry.what())
+          .ifPresent(s -> byBody.computeIfAbsent(s.body(), b -> new ArrayList<>()).add(s));
+    }
+    Map<String, List<EntryWithPath>> shown = new TreeMap<>();
+    byBody.forEach(
+        (body, sittings) -> {
+          String key = MerkleLeaf.Kind.JOURNAL.code() + " " + Ids.ofBody(body);
+          if (tree.index(key) >= 0) {
+            shown.put(key, of(body, sittings, tree.leaves().get(tree.index(key))));
+          }
+        });
+    return shown;
+  }
+
+  private static Optional<Sitting> sitting(JournalEvent event) {
+    if (event instanceof DecisionMade decisionMade) {
+      return decisionMade.sitting();
+    }
+    if (event instanceof DisagreementRaised disagreementRaised) {
+      return disagreementRaised.sitting();
+    }
+    return event instanceof AttendanceCorrected attendanceCorrected
+        ? Optional.of(attendanceCorrected.sitting())
+        : Optional.empty();
+  }
+
+  private List<EntryWithPath> of(String body, List<Sitting> sittings, MerkleLeaf leaf) {
+    List<StoredEntry> stored = tx.journals().of(p, Ids.ofBody(body));
+    List<ByteString> hashes =
+        stored.stream().limit(leaf.place()).map(e -> Merkle.leaf(e.hash())).toList();
+    Set<Long> content = new HashSet<>();
+    Set<Long> places = new HashSet<>();
+    for (JournalEntry entry :
+        data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries()) {
+      for (Sitting sitting : sittings) {
+        if (concerns(entry.what(), sitting, content)) {
+          content.add(entry.place());
+        }
+      }
+    }
+    sittings.forEach(s -> places.add(s.place()));
+    places.addAll(content);
+    return stored.stream()
+        .filter(e -> places.contains(e.place()) && e.place() <= leaf.place())
+        .map(
+            e ->
+                new EntryWithPath(
+                    CaseExportBuilder.row(e, content.contains(e.place())),
+                    Optional.of(Merkle.path(hashes, (int) e.place() - 1))))
+        .toList();
+  }
+
+  private static boolean concerns(JournalEvent event, Sitting sitting, Set<Long> content) {
+    if (event instanceof Corrected corrected) {
+      return content.contains(corrected.place());
+    }
+    if (event instanceof ItemListed itemListed) {
+      return itemListed.meeting().equals(sitting.meeting())
+          && itemListed.item().equals(sitting.item());
+    }
+    if (event instanceof InterestDeclared interestDeclared) {
+      return interestDeclared.meeting().equals(sitting.meeting())
+          && interestDeclared.item().equals(sitting.item());
+    }
+    if (event instanceof ItemConcluded itemConcluded) {
+      return itemConcluded.meeting().equals(sitting.meeting())
+          && itemConcluded.item().equals(sitting.item());
+    }
+    return meeting(event).filter(sitting.meeting()::equals).isPresent();
+  }
+
+  /** Returns the meeting id of an event that concerns a whole meeting. */
+  private static Optional<String> meeting(JournalEvent event) {
+    if (event instanceof MeetingCalled meetingCalled) {
+      return Optional.of(meetingCalled.meeting());
+    }
+    if (event instanceof MeetingMoved meetingMoved) {
+      return Optional.of(meetingMoved.meeting());
+    }
+    if (event instanceof Arrived arrived) {
+      return Optional.of(arrived.meeting());
+    }
+    if (event instanceof Departed departed) {
+      return Optional.of(departed.meeting());
+    }
+    return event instanceof ChairTaken chairTaken
+        ? Optional.of(chairTaken.meeting())
+        : Optional.empty();
+  }
+}

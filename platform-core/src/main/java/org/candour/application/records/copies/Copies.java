@@ -1,0 +1,234 @@
+package org.candour.application.records.copies;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.request.FileTexts;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.StoredCase;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.disclosure.DisclosureRepository;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AgendaEvent;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.BusinessEvent;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.MinutesEvent;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.engine.access.EventTraits;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * The copies of what is about to be erased from a case or matter: in the record itself, in matters
+ * and their reports and surveys, and in meetings. The preview lists them and the erasure applies
+ * the same plan, so the two cannot disagree.
+ */
+public final class Copies {
+  private final RequestContext request;
+  private final FileTexts fileTexts;
+  private final CaseRow row;
+  private final ErasedWords words;
+  private final Set<String> lostTexts;
+  private final Map<String, JournalCopies> journals = new LinkedHashMap<>();
+  private final List<SurveyComment> comments = new ArrayList<>();
+  private final List<Copy> listed = new ArrayList<>();
+
+  /** Plans the erasure of the copies. The journal must still hold the values. */
+  public Copies(
+      RequestContext request,
+      FileTexts fileTexts,
+      CaseRow row,
+      List<JournalEntry> journal,
+      List<Erasure> values) {
+    this.request = request;
+    this.row = row;
+    this.fileTexts = fileTexts;
+    Set<Erasure> chosen =
+        journal.stream()
+            .flatMap(entry -> RetentionStatus.personal(entry).stream())
+            .filter(Set.copyOf(values)::contains)
+            .collect(Collectors.toSet());
+    words = new ErasedWords(request.data(), row, journal, chosen);
+    JournalCopies own = new JournalCopies(journal, row.reference(), chosen, this::inOwnRecord);
+    // A file without searchable text, such as a scan, may hold anything.
+    own.listFiles(
+        file ->
+            words.hasDetails()
+                && (contentOf(file).isBlank() || words.isInOwnText(file, nameAndContent(file))));
+    add(row.id(), own);
+    lostTexts = own.lostTexts();
+    List<CaseRow> others =
+        request
+            .tx()
+            .repository(DisclosureRepository.class)
+            .everyRecord(request.partnership())
+            .stream()
+            .filter(other -> !other.id().equals(row.id()))
+            .toList();
+    addOtherCases(
+        others.stream().filter(other -> !request.data().cases().isMatter(other.kind())).toList());
+    List<CaseRow> matters =
+        others.stream().filter(other -> request.data().cases().isMatter(other.kind())).toList();
+    List<StoredCase> loaded = request.data().cases().inBatches(matters);
+    for (int i = 0; i < matters.size(); i++) {
+      addMatter(matters.get(i), loaded.get(i).caseFile().journal());
+    }
+    Stream.concat(
+            Stream.of(BodyFile.NO_BODY),
+            request.data().history().versions().stream()
+                .flatMap(version -> version.bodies().keySet().stream()))
+        .distinct()
+        .forEach(this::addBody);
+  }
+
+  private Value inOwnRecord(JournalEvent event, Erasure answer, Value value) {
+    return words.isRepeatedBy(event, answer.field(), value)
+        ? new Value.Erased()
+        : JournalCopies.redact(value, text -> words.inOwnText(event, text));
+  }
+
+  /**
+   * Another case keeps its own account of the person, but not in text that a report could quote.
+   */
+  private void addOtherCases(List<CaseRow> cases) {
+    List<String> ids = cases.stream().map(CaseRow::id).toList();
+    Set<String> naming =
+        words
+            .surnames()
+            .flatMap(
+                name ->
+                    request
+                        .tx()
+                        .cases()
+                        .containingWords(request.partnership(), ids, List.of(name))
+                        .stream())
+            .collect(Collectors.toSet());
+    for (CaseRow other : cases.stream().filter(found -> naming.contains(found.id())).toList()) {
+      add(
+          other.id(),
+          new JournalCopies(
+              request.data().journal(JournalSubject.ofCase(other.id()), other.id()).entries(),
+              request.hasAccess(other.id()) ? other.reference() : "Another case",
+              Set.of(),
+              (event, answer, value) ->
+                  EventTraits.of(event).reach().leavesCase()
+                      ? redact(event, value, false)
+                      : value));
+    }
+  }
+
+  private void addMatter(CaseRow matter, List<JournalEntry> journal) {
+    addElsewhere(
+        matter.id(),
+        new JournalCopies(
+            journal,
+            matter.reference(),
+            Set.of(),
+            (event, answer, value) ->
+                ReportQuotations.quotes(value, row.id(), lostTexts)
+                    ? new Value.Erased()
+                    : redact(event, value, false)));
+    boolean held = RetentionStatus.hold(journal).isPresent();
+    for (SurveyComment comment : SurveyComment.in(request, matter.id(), journal)) {
+      if (words.isInOtherText(comment.answer().answer())) {
+        listed.add(
+            new Copy(
+                matter.reference() + ": Survey comment",
+                held ? Copy.Fate.ON_HOLD : Copy.Fate.ERASED));
+        if (!held) {
+          comments.add(comment);
+        }
+      }
+    }
+  }
+
+  private void addBody(String body) {
+    List<JournalEntry> journal =
+        request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
+    Set<String> items =
+        journal.stream()
+            .flatMap(entry -> itemAboutCase(entry.what()).stream())
+            .collect(Collectors.toSet());
+    addElsewhere(
+        Ids.ofBody(body),
+        new JournalCopies(
+            journal,
+            body.isEmpty() ? "Recurring tasks" : request.bodyName(body),
+            Set.of(),
+            (event, answer, value) -> {
+              boolean tied =
+                  items.contains(
+                          event instanceof BusinessEvent.OfItem of ? of.item() : answer.field())
+                      || itemAboutCase(event).isPresent();
+              return redact(event, value, tied);
+            }));
+  }
+
+  private Optional<String> itemAboutCase(JournalEvent event) {
+    if (event instanceof AgendaEvent.ItemListed item && item.caseId().equals(row.id())) {
+      return Optional.of(item.item());
+    }
+    return event instanceof BusinessEvent.ItemRaised raised
+        ? raised.caseId().filter(row.id()::equals).map(id -> raised.item())
+        : Optional.empty();
+  }
+
+  /**
+   * An entry that gives a full name is about that case, so a first name elsewhere in it is a copy
+   * too.
+   */
+  private Value redact(JournalEvent event, Value value, boolean tied) {
+    boolean about =
+        tied
+            || (words.hasDetails()
+                && (hasSeveralSubjects(event)
+                        ? Stream.of(value)
+                        : event.answers().values().stream())
+                    .flatMap(ReportQuotations::texts)
+                    .anyMatch(words::isInOtherText));
+    return about ? JournalCopies.redact(value, text -> words.inOwnText(event, text)) : value;
+  }
+
+  private static boolean hasSeveralSubjects(JournalEvent event) {
+    return event instanceof MinutesEvent || event instanceof ReportEvent.ReportFiguresFrozen;
+  }
+
+  private String contentOf(JournalEvent file) {
+    return fileTexts.of(request, file.attachedFile().orElseThrow().id()).orElse("");
+  }
+
+  private String nameAndContent(JournalEvent file) {
+    return BusinessEvent.text(file, AttachedFile.NAME) + "\n" + contentOf(file);
+  }
+
+  private void addElsewhere(String id, JournalCopies copies) {
+    copies.eraseFiles(file -> words.hasDetails() && words.isInOtherText(nameAndContent(file)));
+    add(id, copies);
+  }
+
+  private void add(String id, JournalCopies copies) {
+    if (!copies.listed().isEmpty()) {
+      journals.put(id, copies);
+      listed.addAll(copies.listed());
+    }
+  }
+
+  public List<Copy> listed() {
+    return List.copyOf(listed);
+  }
+
+  public void erase() {
+    journals.forEach((id, copies) -> copies.erase(request, id));
+    comments.forEach(comment -> comment.erase(request));
+  }
+}

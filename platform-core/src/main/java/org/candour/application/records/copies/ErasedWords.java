@@ -1,0 +1,201 @@
+package org.candour.application.records.copies;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.identifiers.DistinctiveSearch;
+import org.candour.application.common.identifiers.Hit;
+import org.candour.application.common.identifiers.IdentifierKind;
+import org.candour.application.common.identifiers.IdentifierSearch;
+import org.candour.application.common.identifiers.IndexedText;
+import org.candour.application.common.identifiers.PersonName;
+import org.candour.application.common.identifiers.WordIndex;
+import org.candour.application.common.request.CaseLoader;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.CaseRow;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.SearchNormaliser;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.engine.access.EventTraits;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * The words that an erasure takes from a case, which the disclosure check could not find
+ * afterwards.
+ */
+final class ErasedWords {
+  /** A shorter text may have been typed twice by coincidence. */
+  private static final int SHORTEST_QUOTATION = 30;
+
+  private final CaseLoader cases;
+  private final List<List<String>> colleagues;
+  private final CaseRow row;
+  private final CaseIdentifiers before;
+  private final CaseIdentifiers after;
+  private final IdentifierSearch searchBefore;
+  private final IdentifierSearch searchAfter;
+  private final Map<String, Class<?>> quotable = new HashMap<>();
+  private final Set<Map.Entry<String, Value>> facts = new HashSet<>();
+
+  ErasedWords(
+      PartnershipData data,
+      CaseRow row,
+      List<JournalEntry> journal,
+      Set<ErasureEvent.Erasure> erased) {
+    this.cases = data.cases();
+    this.colleagues =
+        data.names().values().stream()
+            .map(SearchNormaliser::terms)
+            .filter(name -> name.size() > 1)
+            .toList();
+    this.row = row;
+    List<JournalEntry> gone = journal.stream().map(entry -> only(entry, erased::contains)).toList();
+    List<JournalEntry> left =
+        journal.stream().map(entry -> only(entry, value -> !erased.contains(value))).toList();
+    before = cases.identifiersIn(row, journal).ofPeople(row.reference());
+    after =
+        cases
+            .identifiersIn(row, left)
+            .ofPeople(row.reference())
+            .withoutNames(cases.identifiersIn(row, gone));
+    searchBefore = new IdentifierSearch(before);
+    searchAfter = new IdentifierSearch(after);
+    gone.forEach(this::remember);
+  }
+
+  /** Returns the entry with only those of its personal values. */
+  private static JournalEntry only(JournalEntry entry, Predicate<ErasureEvent.Erasure> wanted) {
+    Map<String, Value> answers = new HashMap<>(entry.what().answers());
+    RetentionStatus.personal(entry).stream()
+        .filter(wanted.negate())
+        .forEach(value -> answers.remove(value.field()));
+    return entry.withEvent(entry.what().withAnswers(answers));
+  }
+
+  private void remember(JournalEntry gone) {
+    gone.what()
+        .answers()
+        .forEach(
+            (field, value) -> {
+              if (value instanceof Value.Personal && gone.what().attachedFile().isEmpty()) {
+                if (value.open() instanceof Value.Text text
+                    && text.text().strip().length() >= SHORTEST_QUOTATION) {
+                  quotable.put(text.text().strip(), gone.what().getClass());
+                }
+                if (gone.what() instanceof ReviewEvent.FactsRecorded
+                    && CaseSubject.identifies(field)) {
+                  facts.add(Map.entry(field, value.open()));
+                }
+              }
+            });
+  }
+
+  /** Whether any detail is lost by which the case could be recognised. */
+  boolean hasDetails() {
+    return !before.equals(after);
+  }
+
+  /** Returns the last word of each full name that is erased. */
+  Stream<String> surnames() {
+    return before.withoutNames(after).names().stream()
+        .map(name -> PersonName.of(name).parts())
+        .filter(parts -> parts.size() > 1)
+        .map(parts -> parts.get(parts.size() - 1))
+        .distinct();
+  }
+
+  boolean isInOwnText(JournalEvent event, String text) {
+    return !inOwnText(event, text).equals(text);
+  }
+
+  /** Whether an answer records an erased detail of the subject again. */
+  boolean isRepeatedBy(JournalEvent event, String field, Value value) {
+    return event instanceof ReviewEvent.FactsRecorded && facts.contains(Map.entry(field, value));
+  }
+
+  /**
+   * Redacts a text about this case: any part of an erased detail, unless it is also someone else's.
+   */
+  String inOwnText(JournalEvent event, String text) {
+    EventTraits traits = EventTraits.of(event);
+    String rest =
+        traits.mayQuote() || traits.reach().leavesCase()
+            ? withoutQuotations(text, event.getClass())
+            : text;
+    if (!hasDetails()) {
+      return rest;
+    }
+    IndexedText indexed = new IndexedText(rest);
+    return replace(
+        rest,
+        searchBefore.in(indexed).stream()
+            .filter(hit -> !isPartOfColleaguesName(hit, rest))
+            .filter(hit -> hit.kind() != IdentifierKind.SIMILAR_NAME || traits.reach().leavesCase())
+            .toList(),
+        searchAfter.in(indexed));
+  }
+
+  /**
+   * Whether a text that belongs to no case has a distinctive detail that no case will have
+   * afterwards.
+   */
+  boolean isInOtherText(String text) {
+    IndexedText indexed = new IndexedText(text);
+    return new DistinctiveSearch(before)
+        .in(indexed).stream()
+            .anyMatch(
+                hit ->
+                    cases.allIdentifiers().entrySet().stream()
+                        .flatMap(
+                            other ->
+                                new DistinctiveSearch(
+                                        other.getKey().id().equals(row.id())
+                                            ? after
+                                            : other.getValue())
+                                    .in(indexed).stream())
+                        .noneMatch(kept -> kept.covers(hit)));
+  }
+
+  /** Removing a colleague's surname would show that it was the family's. */
+  private boolean isPartOfColleaguesName(Hit hit, String text) {
+    WordIndex words = new WordIndex(text);
+    return colleagues.stream()
+        .flatMap(name -> words.findPhrase(name).stream())
+        .map(at -> new Hit(at.start(), at.end(), hit.kind()))
+        .anyMatch(name -> name.covers(hit) && !name.equals(hit));
+  }
+
+  /** Two entries of one kind with the same text are duplicates, of which only one was chosen. */
+  private String withoutQuotations(String text, Class<?> kind) {
+    String rest = text;
+    for (Map.Entry<String, Class<?>> original : quotable.entrySet()) {
+      if (original.getValue() != kind) {
+        rest = rest.replace(original.getKey(), Value.Erased.MARKER);
+      }
+    }
+    return rest;
+  }
+
+  private static String replace(String text, List<Hit> hits, List<Hit> remaining) {
+    StringBuilder result = new StringBuilder();
+    int from = 0;
+    for (Hit hit :
+        Hit.withoutOverlaps(
+            hits.stream()
+                .filter(found -> remaining.stream().noneMatch(kept -> kept.covers(found)))
+                .toList())) {
+      result.append(text, from, hit.start()).append(Value.Erased.MARKER);
+      from = hit.end();
+    }
+    return result.append(text, from, text.length()).toString();
+  }
+}

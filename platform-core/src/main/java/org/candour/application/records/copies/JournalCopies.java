@@ -1,0 +1,254 @@
+package org.candour.application.records.copies;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.StoredNames;
+import org.candour.application.common.journal.PersonalValueEraser;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.ServiceEntries;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.CorrectionEvent.Corrected;
+import org.candour.domain.journal.ErasureEvent;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.journal.FileEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.RetentionEvent;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.publication.ReleaseStatus;
+import org.candour.engine.retention.MeetingRecords;
+import org.candour.engine.retention.RetentionStatus;
+
+/**
+ * The copies in one journal. A value cannot be edited, so it is erased and a correction restores
+ * the rest of its text.
+ */
+final class JournalCopies {
+  private static final Map<String, Value> REASON =
+      Map.of(RetentionEvent.REASON, new Value.Text("It repeated data that has been erased."));
+
+  private final List<JournalEntry> journal;
+  private final String where;
+  private final Set<Erasure> chosen;
+  private final Set<Erasure> erased = new LinkedHashSet<>();
+  private final List<JournalEvent> corrections = new ArrayList<>();
+  private final Set<Copy> listed = new LinkedHashSet<>();
+
+  /** Decides what is left of one answer. */
+  interface Rule {
+    Value apply(JournalEvent event, Erasure answer, Value value);
+  }
+
+  /**
+   * Finds the copies.
+   *
+   * @param chosen the values that the erasure itself names
+   */
+  JournalCopies(List<JournalEntry> journal, String where, Set<Erasure> chosen, Rule rule) {
+    this.journal = journal;
+    this.where = where;
+    this.chosen = chosen;
+    for (JournalEntry entry : journal) {
+      for (Erasure answer : RetentionStatus.personal(entry)) {
+        if (!chosen.contains(answer) && entry.what().attachedFile().isEmpty()) {
+          Value left = rule.apply(original(entry).what(), answer, valueOf(answer));
+          if (!left.equals(valueOf(answer))) {
+            add(entry, answer, left);
+          }
+        }
+      }
+    }
+    addPrintedReports();
+  }
+
+  /** Applies a redaction to a text, or to each cell of a table. */
+  static Value redact(Value value, UnaryOperator<String> redaction) {
+    if (value instanceof Value.Rows table) {
+      return new Value.Rows(
+          table.rows().stream()
+              .map(
+                  row ->
+                      row.entrySet().stream()
+                          .collect(
+                              Collectors.toMap(
+                                  Map.Entry::getKey, cell -> redact(cell.getValue(), redaction))))
+              .toList());
+    }
+    return value instanceof Value.Text text ? new Value.Text(redaction.apply(text.text())) : value;
+  }
+
+  private JournalEntry entry(long place) {
+    return journal.get((int) place - 1);
+  }
+
+  private Value valueOf(Erasure answer) {
+    return entry(answer.place())
+        .what()
+        .answers()
+        .getOrDefault(answer.field(), new Value.Erased())
+        .open();
+  }
+
+  private JournalEntry original(JournalEntry entry) {
+    return entry.what() instanceof Corrected correction ? entry(correction.place()) : entry;
+  }
+
+  private void add(JournalEntry entry, Erasure answer, Value left) {
+    long place =
+        entry.what() instanceof Corrected correction && correction.field().equals(answer.field())
+            ? correction.place()
+            : entry.place();
+    boolean superseded =
+        journal.stream()
+            .anyMatch(
+                later ->
+                    later.place() > entry.place()
+                        && later.what() instanceof Corrected correction
+                        && correction.place() == place
+                        && correction.field().equals(answer.field()));
+    boolean whole =
+        superseded || left instanceof Value.Erased || left.words().equals(Value.Erased.MARKER);
+    String what =
+        entry.what() instanceof ReportEvent.ReportFiguresFrozen
+            ? "Quotation in the report"
+            : Sentence.capitalise(Sentence.ofId(StoredNames.of(original(entry).what().getClass())));
+    if (list(
+        entry,
+        superseded ? what + ", earlier wording" : what,
+        whole ? Copy.Fate.ERASED : Copy.Fate.REDACTED)) {
+      erased.add(answer);
+      if (!whole) {
+        corrections.add(new Corrected(place, answer.field(), Map.of(answer.field(), left)));
+      }
+    }
+  }
+
+  /**
+   * The document that was sent for approval prints the sections and quotations recorded up to then.
+   */
+  private void addPrintedReports() {
+    Set<Long> changed =
+        Stream.concat(chosen.stream(), erased.stream())
+            .map(answer -> original(entry(answer.place())).place())
+            .collect(Collectors.toSet());
+    Map<String, Long> sections = new HashMap<>();
+    Optional<JournalEntry> document = Optional.empty();
+    for (JournalEntry entry : journal) {
+      if (entry.what() instanceof ReportEvent.ReportSectionSaved saved) {
+        sections.put(saved.section(), entry.place());
+      } else if (entry.what() instanceof FileEvent.FileAttached file
+          && file.document().isPresent()) {
+        document = Optional.of(entry);
+      } else if (entry.what() instanceof ReportEvent.ReportFiguresFrozen
+          && (changed.contains(entry.place())
+              || !Collections.disjoint(changed, sections.values()))) {
+        document
+            .filter(
+                file ->
+                    !changed.contains(file.place()) && !RetentionStatus.personal(file).isEmpty())
+            .ifPresent(file -> addFile(file, "Stored PDF of the report"));
+      }
+    }
+  }
+
+  void eraseFiles(Predicate<JournalEvent> isCopy) {
+    files(isCopy).forEach(file -> addFile(file, "Attached file, wherever it is shown"));
+  }
+
+  void listFiles(Predicate<JournalEvent> mayBeCopy) {
+    files(mayBeCopy).forEach(file -> list(file, "Attached file", Copy.Fate.UPLOADED));
+  }
+
+  private List<JournalEntry> files(Predicate<JournalEvent> wanted) {
+    return journal.stream()
+        .filter(entry -> entry.what().attachedFile().isPresent())
+        .filter(
+            entry ->
+                RetentionStatus.personal(entry).stream()
+                    .anyMatch(answer -> !chosen.contains(answer) && !erased.contains(answer)))
+        .filter(entry -> wanted.test(entry.what()))
+        .toList();
+  }
+
+  private void addFile(JournalEntry file, String what) {
+    if (list(file, what, Copy.Fate.ERASED)) {
+      ErasureCommand.Erase command =
+          new ErasureCommand.Erase(
+              List.of(new ErasureCommand.Erase.Answer(file.place(), AttachedFile.HASH)), "");
+      PersonalValueEraser.toEvent(command, journal).erased().stream()
+          .filter(
+              answer ->
+                  !chosen.contains(answer)
+                      && RetentionStatus.personal(entry(answer.place())).contains(answer))
+          .forEach(erased::add);
+    }
+  }
+
+  /** Lists a copy, and returns whether it can be erased. */
+  private boolean list(JournalEntry entry, String what, Copy.Fate fate) {
+    Copy.Fate outcome = isHeld(entry) ? Copy.Fate.ON_HOLD : fate;
+    if (ReleaseStatus.all(journal).stream()
+        .flatMap(release -> release.live().stream())
+        .anyMatch(
+            edition ->
+                edition.content().number() == entry.place()
+                    || edition.content().event().files().contains(entry.place()))) {
+      outcome = Copy.Fate.PUBLISHED;
+    }
+    listed.add(new Copy(where + ", entry " + entry.place() + ": " + what, outcome));
+    return outcome == fate;
+  }
+
+  private boolean isHeld(JournalEntry entry) {
+    return entry.subject().kind() == JournalSubject.Kind.CASE
+        ? RetentionStatus.hold(journal).isPresent()
+        : MeetingRecords.in(journal).values().stream()
+            .anyMatch(
+                meeting -> meeting.contains(entry) && RetentionStatus.hold(meeting).isPresent());
+  }
+
+  Set<Copy> listed() {
+    return listed;
+  }
+
+  /** Returns the texts that the journal will no longer hold. */
+  Set<String> lostTexts() {
+    return Stream.concat(chosen.stream(), erased.stream())
+        .map(this::valueOf)
+        .flatMap(ReportQuotations::texts)
+        .map(String::strip)
+        .collect(Collectors.toSet());
+  }
+
+  /** The entries are the service's, because their author could read them. */
+  void erase(RequestContext request, String id) {
+    if (erased.isEmpty()) {
+      return;
+    }
+    JournalSubject subject = journal.get(0).subject();
+    List<JournalEvent> events =
+        new ArrayList<>(List.of(new ErasureEvent.ValuesErased(List.copyOf(erased), REASON)));
+    events.addAll(corrections);
+    ServiceEntries entries =
+        new ServiceEntries(request.partnership(), request.tx(), request.data(), request.now());
+    entries.append(subject, id, request.data().journal(subject, id), events);
+    request.data().eraseValues(id, journal, events, request.now());
+    if (subject.kind() == JournalSubject.Kind.CASE) {
+      entries.reproject(id, request.data().journal(subject, id));
+    }
+  }
+}

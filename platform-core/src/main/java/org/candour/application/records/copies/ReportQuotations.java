@@ -1,0 +1,120 @@
+package org.candour.application.records.copies;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.Store;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalSubject;
+import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
+import org.candour.domain.tenancy.PartnershipId;
+
+/**
+ * The texts that frozen reports quote from cases, matters and past reviews. Each is a personal
+ * value that names its source, so that it can be erased once the source no longer holds it.
+ */
+public final class ReportQuotations {
+  private static final String SOURCE = "source";
+  private static final String TEXT = "text";
+
+  /** Shorter answers, such as "None", occur in unrelated text by coincidence. */
+  private static final int SHORTEST = 6;
+
+  private final PartnershipId partnership;
+  private final Store.Tx tx;
+  private final PartnershipData data;
+  private final Map<String, Set<String>> bySource = new HashMap<>();
+
+  public ReportQuotations(PartnershipId partnership, Store.Tx tx, PartnershipData data) {
+    this.partnership = partnership;
+    this.tx = tx;
+    this.data = data;
+  }
+
+  /** Returns the answer that stores one quotation. */
+  public static Value answer(String source, String text) {
+    return new Value.Rows(
+        List.of(Map.of(SOURCE, new Value.Text(source), TEXT, new Value.Text(text))));
+  }
+
+  /** Returns the text of a stored quotation, unless it has been erased. */
+  public static Optional<String> text(Value answer) {
+    return part(answer, TEXT);
+  }
+
+  /** Whether an answer quotes one of these texts from a source. */
+  static boolean quotes(Value answer, String source, Set<String> texts) {
+    return part(answer, SOURCE).equals(Optional.of(source))
+        && text(answer).filter(texts::contains).isPresent();
+  }
+
+  private static Optional<String> part(Value answer, String name) {
+    return answer.open() instanceof Value.Rows table
+        ? table.rows().stream().findFirst().map(row -> row.get(name)).map(Value::words)
+        : Optional.empty();
+  }
+
+  /** Returns every text that a case, matter or past review holds now, without checking access. */
+  public Set<String> heldBy(String source) {
+    return bySource.computeIfAbsent(
+        source,
+        id ->
+            Stream.concat(inJournal(id), inHistory(id))
+                .map(String::strip)
+                .filter(text -> text.length() >= SHORTEST)
+                .collect(Collectors.toSet()));
+  }
+
+  private Stream<String> inJournal(String id) {
+    return data.journal(JournalSubject.ofCase(id), id).entries().stream()
+        .flatMap(entry -> entry.what().answers().values().stream())
+        .flatMap(ReportQuotations::texts);
+  }
+
+  static Stream<String> texts(Value value) {
+    if (value.open() instanceof Value.Rows table) {
+      return table.rows().stream()
+          .flatMap(row -> row.values().stream())
+          .flatMap(ReportQuotations::texts);
+    }
+    return value.open() instanceof Value.Text text ? Stream.of(text.text()) : Stream.empty();
+  }
+
+  private Stream<String> inHistory(String id) {
+    return tx.repository(HistoryRepository.class).find(partnership, id).stream()
+        .flatMap(
+            review ->
+                Stream.concat(
+                    Stream.of(review.title()), review.items().stream().map(PastItem::text)));
+  }
+
+  /** Returns the value ids of the quotations in a report's journal whose original has gone. */
+  public Set<String> withoutOriginal(List<JournalEntry> report) {
+    return report.stream()
+        .filter(entry -> entry.what() instanceof ReportFiguresFrozen)
+        .flatMap(entry -> entry.what().answers().entrySet().stream())
+        .filter(answer -> answer.getKey().startsWith(ReportFiguresFrozen.QUOTATION))
+        .map(Map.Entry::getValue)
+        .filter(this::hasNoOriginal)
+        .flatMap(
+            answer ->
+                answer instanceof Value.Personal personal
+                    ? Stream.of(personal.id())
+                    : Stream.empty())
+        .collect(Collectors.toSet());
+  }
+
+  private boolean hasNoOriginal(Value answer) {
+    return part(answer, SOURCE)
+        .flatMap(source -> text(answer).filter(text -> !heldBy(source).contains(text)))
+        .isPresent();
+  }
+}

@@ -1,0 +1,69 @@
+package org.candour.application.records.erasure;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.common.journal.DraftRedaction;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.erasure.ErasureRepository;
+import org.candour.application.records.copies.Copy;
+import org.candour.domain.journal.JournalEntry;
+
+/**
+ * What an erasure changes besides the chosen items. Drafts and notes are only counted, because they
+ * are private.
+ *
+ * @param packFiles generated pack files that are deleted, and rebuilt on request
+ * @param savedForms forms saved after a session ended; they are encrypted, so all are deleted
+ */
+public record ErasureImpact(
+    Drafts draftReturns,
+    Drafts privateNotes,
+    Drafts draftMinutes,
+    int packFiles,
+    int savedForms,
+    List<Copy> copies) {
+
+  public ErasureImpact with(List<Copy> more) {
+    return new ErasureImpact(
+        draftReturns,
+        privateNotes,
+        draftMinutes,
+        packFiles,
+        savedForms,
+        Stream.concat(copies.stream(), more.stream()).toList());
+  }
+
+  /** How many drafts of one kind are deleted, lose the erased text, or are left unchanged. */
+  public record Drafts(int deleted, int redacted, int kept) {}
+
+  /** The impact of erasing single values. */
+  static ErasureImpact ofValues(RequestContext request, String subject, DraftRedaction redaction) {
+    return of(
+        request,
+        subject,
+        kind ->
+            new Drafts(
+                0, redaction.changed(kind), redaction.total(kind) - redaction.changed(kind)));
+  }
+
+  /** The impact of erasing a whole record, which for a case deletes its drafts. */
+  public static ErasureImpact ofRecord(
+      RequestContext request, String subject, List<JournalEntry> journal) {
+    DraftRedaction drafts =
+        new DraftRedaction(request.partnership(), request.tx(), subject, journal, List.of());
+    return of(request, subject, kind -> new Drafts(drafts.total(kind), 0, 0));
+  }
+
+  private static ErasureImpact of(
+      RequestContext request, String subject, Function<DraftRedaction.Kind, Drafts> count) {
+    ErasureRepository repository = request.tx().repository(ErasureRepository.class);
+    return new ErasureImpact(
+        count.apply(DraftRedaction.Kind.DRAFT_RETURN),
+        count.apply(DraftRedaction.Kind.PRIVATE_NOTE),
+        count.apply(DraftRedaction.Kind.DRAFT_MINUTES),
+        repository.countPackFiles(request.partnership(), subject),
+        repository.countSavedForms(request.partnership(), request.now()),
+        List.of());
+  }
+}

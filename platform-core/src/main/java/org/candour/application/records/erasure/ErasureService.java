@@ -1,0 +1,173 @@
+package org.candour.application.records.erasure;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.journal.DraftRedaction;
+import org.candour.application.common.journal.PersonalValueEraser;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.records.copies.Copies;
+import org.candour.domain.journal.ErasureEvent.Erasure;
+import org.candour.domain.rule.Reason;
+
+/** Lists, previews and erases stored data. Only the business unit finds anything here. */
+public record ErasureService(CommandRunner runner, QueryRunner queries) {
+
+  /** Everything that can be erased in a scope. */
+  public Optional<StoredData> list(TenantUser user, ErasureScope scope) {
+    return read(user, scope, (request, inventory) -> inventory.view());
+  }
+
+  /** What else erasing these items would change. Unknown ids are ignored. */
+  public Optional<ErasureImpact> preview(TenantUser user, ErasureScope scope, Set<String> items) {
+    return read(
+        user, scope, (request, inventory) -> impact(request, inventory, inventory.select(items)));
+  }
+
+  /** The same for answers that are named by their entry and field. */
+  public Optional<ErasureImpact> preview(
+      TenantUser user, ErasureScope scope, ErasureCommand.Erase command) {
+    return read(
+        user,
+        scope,
+        (request, inventory) -> {
+          List<Erasure> values = PersonalValueEraser.toEvent(command, inventory.journal()).erased();
+          return withCopies(request, inventory, values, redaction(request, inventory, values));
+        });
+  }
+
+  private ErasureImpact impact(
+      RequestContext request, Inventory inventory, List<Inventory.Target> chosen) {
+    List<Erasure> values = new ArrayList<>();
+    List<Object> erasedDrafts = new ArrayList<>();
+    for (Inventory.Target target : chosen) {
+      if (target instanceof Inventory.Values answers) {
+        values.addAll(answers.values());
+      } else if (target instanceof Inventory.DraftReturn draft) {
+        erasedDrafts.add(draft.draft());
+      } else if (target instanceof Inventory.PrivateNotes notes) {
+        erasedDrafts.addAll(notes.notes());
+      } else if (target instanceof Inventory.DraftMinutes minutes) {
+        erasedDrafts.add(minutes.row());
+      }
+    }
+    DraftRedaction redaction = redaction(request, inventory, values);
+    redaction.exclude(erasedDrafts);
+    return withCopies(request, inventory, values, redaction);
+  }
+
+  private ErasureImpact withCopies(
+      RequestContext request, Inventory inventory, List<Erasure> values, DraftRedaction redaction) {
+    return ErasureImpact.ofValues(request, inventory.subject(), redaction)
+        .with(
+            request
+                .tx()
+                .cases()
+                .byId(request.partnership(), inventory.subject())
+                .map(
+                    row ->
+                        new Copies(request, runner.fileTexts(), row, inventory.journal(), values)
+                            .listed())
+                .orElse(List.of()));
+  }
+
+  private static DraftRedaction redaction(
+      RequestContext request, Inventory inventory, List<Erasure> values) {
+    return new DraftRedaction(
+        request.partnership(), request.tx(), inventory.subject(), inventory.journal(), values);
+  }
+
+  /** Erases all of the items or none. Returns what is left. */
+  public Outcome<StoredData> erase(
+      TenantUser user,
+      ErasureScope scope,
+      ErasureCommand.EraseItems command,
+      CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        subject(scope),
+        context -> {
+          List<Inventory.Target> chosen = require(context.request(), scope).select(command.items());
+          if (chosen.isEmpty() || chosen.size() < command.items().size()) {
+            Reason missing =
+                Reason.integrity(
+                    "items", "Select items that are still stored. Nothing was erased.");
+            throw new RollbackException(new Outcome.Refused<>(List.of(missing)));
+          }
+          new ItemEraser(context, scope).erase(chosen, command.reason());
+          return new CommandRunner.Written<>(
+              require(context.request(), scope).view(), replyKey(scope));
+        },
+        where ->
+            list(user, scope)
+                .<Outcome<StoredData>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("record")));
+  }
+
+  private static Optional<String> subject(ErasureScope scope) {
+    if (scope instanceof ErasureScope.Meeting meeting) {
+      return Optional.of(meeting.body() + "/" + meeting.meeting());
+    }
+    return scope instanceof ErasureScope.Case record
+        ? Optional.of(record.reference())
+        : Optional.empty();
+  }
+
+  /** A later erasure finds the stored reply, which holds a hash of the reason, by this key. */
+  private static String replyKey(ErasureScope scope) {
+    return scope instanceof ErasureScope.Meeting meeting
+        ? meeting.meeting()
+        : subject(scope).orElse("people");
+  }
+
+  private <T> Optional<T> read(
+      TenantUser user, ErasureScope scope, BiFunction<RequestContext, Inventory, T> query) {
+    if (scope instanceof ErasureScope.Case record) {
+      return queries.ofCase(
+          user,
+          ReadKind.CASE,
+          record.reference(),
+          (request, opened) ->
+              inventory(request, scope).map(inventory -> query.apply(request, inventory)));
+    }
+    ReadKind kind = scope instanceof ErasureScope.Meeting ? ReadKind.MEETING : ReadKind.PEOPLE;
+    return queries.find(
+        user,
+        kind,
+        request -> inventory(request, scope).map(inventory -> query.apply(request, inventory)));
+  }
+
+  private static Inventory require(RequestContext request, ErasureScope scope) {
+    String missing = scope instanceof ErasureScope.Case ? "case" : "record";
+    return inventory(request, scope)
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>(missing)));
+  }
+
+  private static Optional<Inventory> inventory(RequestContext request, ErasureScope scope) {
+    if (!request.caller().inBusinessUnit()) {
+      return Optional.empty();
+    }
+    InventoryBuilder builder = new InventoryBuilder(request);
+    if (scope instanceof ErasureScope.Case record) {
+      return request
+          .open(record.reference())
+          .filter(opened -> opened.undeclared().isEmpty())
+          .map(builder::ofCase);
+    }
+    return scope instanceof ErasureScope.Meeting meeting
+        ? builder.ofMeeting(meeting.body(), meeting.meeting())
+        : Optional.of(builder.ofPartnership());
+  }
+}

@@ -1,0 +1,140 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.records.audittrail.AuditTrailService;
+import org.candour.application.work.search.MeetingContent;
+import org.candour.application.work.search.SearchCandidates;
+
+/**
+ * Runs the transactions of a subject access request, checking in each that the user is still in the
+ * business unit.
+ */
+record BusinessUnitReader(QueryRunner queries, TenantUser who) {
+  /** Thrown when the user has no access, or no longer has, to something that was asked for. */
+  static final class NoAccessException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    NoAccessException() {
+      super("no access to a record of a subject access request");
+    }
+  }
+
+  /** Whether the user is in the business unit. A refusal is logged. */
+  boolean isAllowed() {
+    return queries
+        .find(
+            who,
+            ReadKind.SUBJECT_ACCESS,
+            request -> {
+              Caller caller = request.caller();
+              if (!caller.inBusinessUnit()) {
+                String partnership = Ids.ofPartnership(who.partnership());
+                request.accessLog().logRefused(caller, ReadKind.SUBJECT_ACCESS, partnership);
+              }
+              return Optional.of(caller.inBusinessUnit());
+            })
+        .orElse(false);
+  }
+
+  <T> T read(Function<RequestContext, T> query) {
+    return queries
+        .find(
+            who,
+            ReadKind.SUBJECT_ACCESS,
+            request ->
+                Optional.of(request)
+                    .filter(current -> current.caller().inBusinessUnit())
+                    .map(query))
+        .orElseThrow(NoAccessException::new);
+  }
+
+  List<HeldRecord> people() {
+    return RecordLoader.ofPeople(
+        new AuditTrailService(queries).ofPartnership(who).orElseThrow(NoAccessException::new));
+  }
+
+  /**
+   * Loads a chosen record, or its extracts, and logs the access.
+   *
+   * @param stage for the access log
+   */
+  HeldRecord load(RecordId id, Selection selection, String stage) {
+    HeldRecord whole =
+        switch (id.kind()) {
+          case CASE -> loadCase(id, stage);
+          case MEETING -> loadMeeting(id);
+          case HISTORY ->
+              read(request ->
+                      request
+                          .tx()
+                          .repository(HistoryRepository.class)
+                          .find(request.partnership(), id.key()))
+                  .map(PastReviewRecords::of)
+                  .orElseThrow(NoAccessException::new);
+          case PERSON ->
+              people().stream()
+                  .filter(person -> person.id().equals(id))
+                  .findFirst()
+                  .orElseThrow(NoAccessException::new);
+        };
+    return selection.isWhole(id) ? whole : whole.extracts(selection.query());
+  }
+
+  /** Each meeting is read in its own transaction, because it loads every case on its agenda. */
+  private HeldRecord loadCase(RecordId id, String stage) {
+    CaseRow row =
+        read(request -> request.tx().cases().byReference(request.partnership(), id.key()))
+            .orElseThrow(NoAccessException::new);
+    List<MeetingContent> meetings = new ArrayList<>();
+    for (MeetingRow meeting : read(request -> new RecordLoader(request).meetingsOf(row.id()))) {
+      meetings.add(read(request -> MeetingContent.load(request, meeting)));
+    }
+    return read(request -> loadCase(request, row, meetings, stage))
+        .orElseThrow(NoAccessException::new);
+  }
+
+  private static Optional<HeldRecord> loadCase(
+      RequestContext request, CaseRow row, List<MeetingContent> meetings, String stage) {
+    Optional<CaseView> view = new SearchCandidates(request).view(row);
+    if (view.isPresent()) {
+      request.accessLog().subjectAccess(request.caller(), stage, row.id());
+    } else {
+      request.accessLog().logRefused(request.caller(), ReadKind.SUBJECT_ACCESS, row.id());
+    }
+    return view.map(visible -> new RecordLoader(request).ofCase(visible, meetings));
+  }
+
+  private HeldRecord loadMeeting(RecordId id) {
+    return read(request ->
+            request
+                .tx()
+                .meetings()
+                .find(request.partnership(), id.body(), id.meeting())
+                .map(row -> RecordLoader.ofMeeting(MeetingContent.load(request, row))))
+        .orElseThrow(NoAccessException::new);
+  }
+
+  /** Logs a stage in the partnership's own access log. */
+  Caller log(String stage) {
+    return read(
+        request -> {
+          request
+              .accessLog()
+              .subjectAccess(request.caller(), stage, Ids.ofPartnership(request.partnership()));
+          return request.caller();
+        });
+  }
+}

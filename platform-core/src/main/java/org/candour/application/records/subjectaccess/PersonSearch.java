@@ -1,0 +1,185 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.cases.files.AttachmentSearch;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.PageOfCases;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.records.subjectaccess.SubjectAccessResults.Excerpt;
+import org.candour.application.records.subjectaccess.SubjectAccessResults.Result;
+import org.candour.application.work.search.Batches;
+import org.candour.application.work.search.MeetingContent;
+import org.candour.application.work.search.SearchCandidates;
+import org.candour.application.work.search.SearchRepository;
+import org.candour.application.work.search.SearchableText;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.engine.text.NameComparator;
+
+/**
+ * Searches every case, meeting and person's record that the user can read for one person.
+ *
+ * <p>Unlike the ordinary search it compares all text in the service, without a first selection by
+ * the database. It reads a few cases at a time to bound memory.
+ */
+record PersonSearch(
+    BusinessUnitReader reader, PersonQuery query, AttachmentSearch.Matches inFiles) {
+  private static final int BATCH = 20;
+  private static final int MAX_EXCERPTS = 10;
+  private static final String STAGE = "search";
+
+  /** Cases about the person first, then other cases, meetings and the partnership's people. */
+  SubjectAccessResults run(int page) {
+    List<Result> people =
+        reader.people().stream().flatMap(person -> result(person).stream()).toList();
+    List<Result> meetings = new ArrayList<>();
+    Map<String, List<MeetingContent>> minutesByCase = new HashMap<>();
+    for (MeetingRow row :
+        reader.read(request -> new SearchCandidates(request).meetings(query::matches, inFiles))) {
+      MeetingContent meeting = reader.read(request -> MeetingContent.load(request, row));
+      result(RecordLoader.ofMeeting(meeting)).ifPresent(meetings::add);
+      meeting.partsMatching(query::matches).stream()
+          .flatMap(part -> meeting.caseOf(part).stream())
+          .distinct()
+          .forEach(id -> minutesByCase.computeIfAbsent(id, key -> new ArrayList<>()).add(meeting));
+    }
+    // Entries refer to the partnership's people by id, so stored text cannot rule a case out.
+    List<Result> all = cases(minutesByCase, !people.isEmpty());
+    all.sort(Comparator.comparing(result -> !result.aboutPerson()));
+    reader
+        .read(
+            request -> request.tx().repository(HistoryRepository.class).all(request.partnership()))
+        .forEach(review -> result(PastReviewRecords.of(review)).ifPresent(all::add));
+    all.addAll(meetings);
+    all.addAll(people);
+    return reader.read(request -> finish(request, ListRows.Page.of(all, page, PageOfCases.SIZE)));
+  }
+
+  private List<Result> cases(Map<String, List<MeetingContent>> minutesByCase, boolean everyCase) {
+    Set<String> withNotes =
+        reader.read(request -> new SearchCandidates(request).casesWithOwnNote(query::matches));
+    Predicate<CaseRow> isCandidate =
+        row ->
+            everyCase
+                || inFiles.subjects().contains(row.id())
+                || withNotes.contains(row.id())
+                || minutesByCase.containsKey(row.id())
+                || query.resembles(row.about());
+    List<CaseRow> cases = reader.read(request -> new SearchCandidates(request).accessibleRecords());
+    List<Result> results = new ArrayList<>();
+    for (List<CaseRow> batch : Batches.of(cases, BATCH)) {
+      List<CaseRow> candidates =
+          reader.read(
+              request ->
+                  batch.stream()
+                      .filter(row -> isCandidate.test(row) || storedTextMatches(request, row))
+                      .toList());
+      for (CaseRow row : candidates) {
+        List<MeetingContent> minutes = minutesByCase.getOrDefault(row.id(), List.of());
+        reader.read(request -> search(request, row, minutes)).ifPresent(results::add);
+      }
+    }
+    return results;
+  }
+
+  private boolean storedTextMatches(RequestContext request, CaseRow row) {
+    return SearchableText.mayMatch(
+        request.tx().journals().values(request.partnership(), row.id()), query::matches);
+  }
+
+  private Optional<Result> search(
+      RequestContext request, CaseRow row, List<MeetingContent> minutes) {
+    Optional<Result> result =
+        new SearchCandidates(request)
+            .view(row)
+            .flatMap(view -> result(new RecordLoader(request).ofCase(view, minutes)));
+    if (result.isPresent()) {
+      request.accessLog().subjectAccess(request.caller(), STAGE, row.id());
+    }
+    return result;
+  }
+
+  private Optional<Result> result(HeldRecord held) {
+    List<Excerpt> excerpts =
+        Stream.concat(
+                held.sections().stream().flatMap(this::excerpts),
+                held.files().stream()
+                    .map(HeldRecord.Attachment::file)
+                    .filter(file -> inFiles.files().contains(file.id()))
+                    .map(
+                        file ->
+                            new Excerpt(
+                                "Attached file: " + file.name(),
+                                "The text of this file mentions them. " + howToInclude(held))))
+            .toList();
+    if (excerpts.isEmpty() && !query.resembles(held.subject())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Result(
+            held.id(),
+            held.title(),
+            held.subject().words(),
+            query.isSubject(held.subject()),
+            excerpts.size(),
+            excerpts.stream().limit(MAX_EXCERPTS).toList()));
+  }
+
+  /** A meeting cannot be included whole. */
+  private static String howToInclude(HeldRecord held) {
+    return held.id().kind() == RecordId.Kind.MEETING
+        ? "Download it from the meeting and add it to your response."
+        : "Select the whole record to include it.";
+  }
+
+  private Stream<Excerpt> excerpts(RecordSection section) {
+    List<Excerpt> excerpts =
+        section
+            .texts()
+            .flatMap(text -> query.excerpt(text).stream())
+            .map(text -> new Excerpt(section.title(), text))
+            .toList();
+    return excerpts.isEmpty() && section.isAbout(query)
+        ? Stream.of(new Excerpt(section.title(), ""))
+        : excerpts.stream();
+  }
+
+  /** Logs the search itself, found or not, and adds who holds what could not be searched. */
+  private static SubjectAccessResults finish(
+      RequestContext request, ListRows.Page<Result> results) {
+    PartnershipId partnership = request.partnership();
+    request.accessLog().subjectAccess(request.caller(), STAGE, Ids.ofPartnership(partnership));
+    AccessScope scope = new SearchCandidates(request).scope();
+    Map<String, String> names = request.data().names();
+    return new SubjectAccessResults(
+        results,
+        request
+            .tx()
+            .repository(SearchRepository.class)
+            .otherNoteAuthors(partnership, scope)
+            .stream()
+            .map(author -> names.getOrDefault(author.value(), author.value()))
+            .sorted(NameComparator.UK)
+            .toList(),
+        request
+            .tx()
+            .repository(SearchRepository.class)
+            .agenciesWithDrafts(partnership, scope)
+            .stream()
+            .map(request.caller().framework().register()::agencyName)
+            .sorted(NameComparator.UK)
+            .toList());
+  }
+}

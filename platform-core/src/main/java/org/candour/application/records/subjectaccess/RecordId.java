@@ -1,0 +1,48 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Identifies a search result, written as {@code case:MK-2026-0007}, {@code meeting:panel/01J…} or
+ * {@code person:helen-marsh}.
+ */
+public record RecordId(Kind kind, String key) {
+  /** The kinds of record. */
+  public enum Kind {
+    CASE,
+    MEETING,
+    PERSON,
+    /** An imported review. */
+    HISTORY
+  }
+
+  /** Parses what {@link #text} wrote. */
+  public static Optional<RecordId> parse(String text) {
+    return Arrays.stream(Kind.values())
+        .filter(kind -> text.startsWith(prefix(kind)))
+        .map(kind -> new RecordId(kind, text.substring(prefix(kind).length())))
+        .filter(id -> id.kind() != Kind.MEETING || id.key().contains("/"))
+        .findFirst();
+  }
+
+  private static String prefix(Kind kind) {
+    return kind.name().toLowerCase(Locale.ROOT) + ":";
+  }
+
+  /** The written form. */
+  public String text() {
+    return prefix(kind) + key;
+  }
+
+  /** The body of a meeting. */
+  public String body() {
+    return key.substring(0, key.indexOf('/'));
+  }
+
+  /** The id of a meeting. */
+  public String meeting() {
+    return key.substring(key.indexOf('/') + 1);
+  }
+}

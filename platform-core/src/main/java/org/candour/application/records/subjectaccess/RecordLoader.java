@@ -1,0 +1,423 @@
+package org.candour.application.records.subjectaccess;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseMeetingRow;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.learning.SurveyRepository;
+import org.candour.application.common.store.notes.NoteRepository;
+import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.work.search.MeetingContent;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.AuditEvent;
+import org.candour.domain.journal.CommissionEvent;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.learning.SurveyAudience;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.audit.AuditSubject;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.family.Family;
+import org.candour.engine.learning.Course;
+import org.candour.engine.learning.LearningJournal;
+import org.candour.engine.meetings.BusinessAgenda;
+import org.candour.engine.people.PersonRecords;
+import org.candour.engine.text.CaseEntryFormatter;
+import org.candour.engine.text.FormattedEntry;
+import org.candour.engine.text.PartnershipEntryFormatter;
+import org.candour.engine.validation.KnownEntry;
+
+/** Builds the {@link HeldRecord} of a case, meeting or person from the user's own views. */
+record RecordLoader(RequestContext request) {
+  /** No framework marks a field as a person's name, so this goes by its id. */
+  private static final Pattern NAME_FIELD =
+      Pattern.compile("(.*-)?(names?|surname|known-as)(-.*)?");
+
+  /** A case with the user's own notes, and its items in the minutes of these meetings. */
+  HeldRecord ofCase(CaseView view, List<MeetingContent> meetings) {
+    List<RecordSection> sections = new ArrayList<>();
+    List<String> names = new ArrayList<>();
+    CaseEntryFormatter formatter = view.words();
+    for (JournalEntry entry : view.history()) {
+      List<Passage> answers = new ArrayList<>();
+      for (Field field : formatter.fields(entry)) {
+        Value value = entry.what().answers().getOrDefault(field.id(), new Value.Nil());
+        if (entry.what().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
+          answers.add(passage(field, value));
+        }
+        names(field, value).forEach(names::add);
+      }
+      sections.add(
+          section(
+              formatter.of(entry),
+              familyMemberIn(entry, view) + candidateIn(entry) + auditSubjectIn(entry, view),
+              answers));
+    }
+    List<HeldRecord.Attachment> files = new ArrayList<>();
+    for (FileView file :
+        MeetingContent.allVersions(AttachmentService.files(request, view.id(), view.history()))) {
+      files.add(new HeldRecord.Attachment(new AttachmentTarget.InCase(view.reference()), file));
+    }
+    List<String> omissions = new ArrayList<>();
+    for (MeetingContent meeting : meetings) {
+      sections.addAll(minutes(meeting, Optional.of(view.id())));
+      if (meeting.caseOfItem().values().stream().allMatch(view.id()::equals)) {
+        files.addAll(attachments(meeting));
+      } else if (!meeting.files().isEmpty()) {
+        omissions.add(
+            "The files of the "
+                + meeting.title()
+                + " are not included with case "
+                + view.reference()
+                + ", because that meeting also discussed other cases.");
+      }
+    }
+    sections.addAll(surveyComments(view, omissions));
+    sections.addAll(ownNotes(view.id()));
+    return new HeldRecord(
+        new RecordId(RecordId.Kind.CASE, view.reference()),
+        view.assessment().matter().map(matter -> matter.type().name()).orElse("Case")
+            + " "
+            + view.reference(),
+        CaseSubject.of(view.assessment().facts()),
+        sections,
+        files,
+        names,
+        omissions);
+  }
+
+  /** The comments in a course's surveys. They are unattributed, but may name a person. */
+  private List<RecordSection> surveyComments(CaseView view, List<String> omissions) {
+    List<RecordSection> sections = new ArrayList<>();
+    SurveyRepository surveys = request.tx().repository(SurveyRepository.class);
+    for (ReviewStatus review : view.assessment().reviews()) {
+      for (SurveyAudience audience :
+          review.type().steps().stream().flatMap(step -> step.items().survey().stream()).toList()) {
+        SurveyRepository.Survey survey =
+            new SurveyRepository.Survey(view.id(), review.review(), audience);
+        int replies = surveys.replied(request.partnership(), survey).size();
+        Map<String, String> questions =
+            new LearningJournal(view.history())
+                    .course(review.review())
+                    .questions(audience, view.frameworks(), LondonTime.dayOf(request.now()))
+                    .stream()
+                    .filter(question -> question.options().isEmpty())
+                    .collect(Collectors.toMap(Field::id, Field::label));
+        if (replies >= Course.MIN_REPLIES) {
+          surveys.answers(request.partnership(), survey).stream()
+              .filter(answer -> questions.containsKey(answer.question()))
+              .forEach(
+                  answer ->
+                      sections.add(
+                          new RecordSection(
+                              "Comment in the survey of " + audience.code(),
+                              true,
+                              "",
+                              List.of(),
+                              List.of(
+                                  new Passage.Answer(
+                                      questions.getOrDefault(answer.question(), ""),
+                                      answer.answer())))));
+        } else if (replies > 0) {
+          omissions.add(
+              "The survey of "
+                  + audience.code()
+                  + " in "
+                  + view.reference()
+                  + " is not included, because it has too few replies to hide who gave them.");
+        }
+      }
+    }
+    return sections;
+  }
+
+  /** The meetings that had the case on their agenda, oldest first. */
+  List<MeetingRow> meetingsOf(String caseId) {
+    return request.tx().meetings().ofCase(request.partnership(), caseId).stream()
+        .map(CaseMeetingRow::meeting)
+        .distinct()
+        .sorted(Comparator.comparing(MeetingRow::startsAt))
+        .toList();
+  }
+
+  /** A meeting's general notes and its files. Its items belong to their cases. */
+  static HeldRecord ofMeeting(MeetingContent meeting) {
+    List<RecordSection> sections = new ArrayList<>(minutes(meeting, Optional.empty()));
+    if (!meeting.business().isEmpty()) {
+      sections.add(
+          new RecordSection("Business of the meeting", false, "", List.of(), meeting.business()));
+    }
+    meeting.questions().stream().map(RecordLoader::question).forEach(sections::add);
+    List<HeldRecord.Attachment> attachments = new ArrayList<>(attachments(meeting));
+    meeting
+        .papers()
+        .forEach(
+            (item, papers) -> {
+              AttachmentTarget target =
+                  new AttachmentTarget.AtMeeting(
+                      meeting.row().body(), meeting.row().meeting(), Optional.of(item));
+              papers.forEach(paper -> attachments.add(new HeldRecord.Attachment(target, paper)));
+            });
+    for (FileView file : attachments.stream().map(HeldRecord.Attachment::file).toList()) {
+      sections.add(
+          new RecordSection(
+              "File attached to the meeting",
+              false,
+              LondonTime.format(file.attached()) + ". Attached by " + file.by() + ".",
+              List.of(),
+              List.of(new Passage.Answer("File name", file.name()))));
+    }
+    return new HeldRecord(
+        new RecordId(RecordId.Kind.MEETING, meeting.row().body() + "/" + meeting.row().meeting()),
+        meeting.title(),
+        CaseSubject.unknown(),
+        sections,
+        attachments,
+        List.of(),
+        List.of());
+  }
+
+  /** The sender is named in the title, so that an extract about them has the whole exchange. */
+  private static RecordSection question(BusinessAgenda.Question question) {
+    List<Passage> content =
+        new ArrayList<>(List.of(new Passage.Answer("Question", question.text())));
+    if (!question.response().isEmpty()) {
+      content.add(new Passage.Answer("Response", question.response()));
+    }
+    return new RecordSection(
+        "Question from " + question.asker(),
+        true,
+        "Received " + question.received().words() + ".",
+        List.of(),
+        content);
+  }
+
+  /** One record for each of the partnership's own people, from its journal. */
+  static List<HeldRecord> ofPeople(PeopleHistory history) {
+    PartnershipEntryFormatter formatter = history.entryFormatter();
+    List<HeldRecord> records = new ArrayList<>();
+    for (Map.Entry<PersonId, List<JournalEntry>> person :
+        PersonRecords.in(history.entries()).entries().entrySet()) {
+      String id = person.getKey().value();
+      String name = history.people().names().getOrDefault(id, id);
+      records.add(
+          new HeldRecord(
+              new RecordId(RecordId.Kind.PERSON, id),
+              "Roles and contact details of " + name,
+              new CaseSubject(List.of(name), Optional.empty()),
+              person.getValue().stream()
+                  .map(formatter::of)
+                  .map(RecordLoader::personSection)
+                  .toList(),
+              List.of(),
+              List.of(),
+              List.of()));
+    }
+    return records;
+  }
+
+  private static RecordSection personSection(FormattedEntry entry) {
+    return section(
+        entry,
+        "",
+        entry.answers().stream()
+            .<Passage>map(answer -> new Passage.Answer(answer.label(), answer.answer()))
+            .toList());
+  }
+
+  /** Naming a family member in the title makes all their details part of an extract about them. */
+  private static String familyMemberIn(JournalEntry entry, CaseView view) {
+    String id =
+        entry.what() instanceof FamilyEvent event
+            ? event.member()
+            : entry.what() instanceof ContactEvent contact ? contact.about().orElse("") : "";
+    if (id.isEmpty()) {
+      return "";
+    }
+    if (Contacts.isPractitioner(id)) {
+      return Contacts.of(KnownEntry.upTo(Instant.MAX, view.history()))
+          .person(id)
+          .map(person -> " (" + person.name() + ")")
+          .orElse("");
+    }
+    Family family =
+        id.equals(Family.SUBJECT) ? view.family() : Family.includingRemoved(view.history());
+    return family
+        .member(id)
+        .map(member -> String.join("; ", member.identity().names()))
+        .filter(names -> !names.isEmpty())
+        .map(names -> " (" + names + ")")
+        .orElse("");
+  }
+
+  /** The same for the subject of an audit, whom the agencies' answers need not name. */
+  private static String auditSubjectIn(JournalEntry entry, CaseView view) {
+    JournalEvent event =
+        entry.what() instanceof AuditEvent.AuditConcernUpdated update
+            ? view.history().stream()
+                .filter(other -> other.place() == update.concern())
+                .findFirst()
+                .orElse(entry)
+                .what()
+            : entry.what();
+    String id =
+        event instanceof AuditEvent.AuditFormSent form
+            ? form.subject()
+            : event instanceof AuditEvent.AuditConcernRaised concern
+                ? concern.subject()
+                : event instanceof AuditEvent.AuditSubjectRecorded subject
+                    ? subject.subject()
+                    : AuditSubject.SELF;
+    return id.equals(AuditSubject.SELF)
+        ? ""
+        : view.history().stream()
+            .flatMap(
+                other ->
+                    other.what() instanceof AuditEvent.AuditSubjectRecorded recorded
+                            && recorded.subject().equals(id)
+                        ? Stream.of(" (" + AuditSubject.of(recorded).name() + ")")
+                        : Stream.<String>empty())
+            .reduce((earlier, later) -> later)
+            .orElse("");
+  }
+
+  /** The same for a candidate for reviewer, whose quote and notes need not repeat their name. */
+  private static String candidateIn(JournalEntry entry) {
+    Value name = entry.what().answers().getOrDefault(CommissionEvent.NAME, new Value.Nil());
+    return entry.what() instanceof CommissionEvent.CandidateRecorded
+            && name.open() instanceof Value.Text text
+        ? " (" + text.text() + ")"
+        : "";
+  }
+
+  private static RecordSection section(
+      FormattedEntry entry, String titleSuffix, List<Passage> answers) {
+    List<Passage> content = new ArrayList<>();
+    entry.says().forEach(sentence -> content.add(new Passage.Words(sentence)));
+    content.addAll(answers);
+    return new RecordSection(
+        "Entry " + entry.entry().place() + ": " + entry.title() + titleSuffix,
+        true,
+        entry.when() + ". Recorded by " + entry.by() + ".",
+        entry.later().stream().<Passage>map(Passage.Words::new).toList(),
+        content);
+  }
+
+  /** A chronology or a group is a table with every row; anything else is a single answer. */
+  private static Passage passage(Field field, Value value) {
+    if (!(value.open() instanceof Value.Rows table) || table.rows().isEmpty()) {
+      return new Passage.Answer(field.label(), field.words(value));
+    }
+    List<Field> columns = columns(field, table);
+    return new Passage.Table(
+        field.label(),
+        columns.stream().map(Field::label).toList(),
+        table.rows().stream().map(row -> cells(columns, row)).toList());
+  }
+
+  /** The field's columns, then any others that were stored: nothing held may be dropped. */
+  private static List<Field> columns(Field field, Value.Rows table) {
+    Map<String, Field> columns = new LinkedHashMap<>();
+    field.parts().forEach(part -> columns.put(part.field().id(), part.field()));
+    for (Map<String, Value> row : table.rows()) {
+      for (String id : row.keySet()) {
+        columns.computeIfAbsent(
+            id, key -> new Field(key, key, Optional.empty(), FieldKind.TEXT, List.of(), true));
+      }
+    }
+    return List.copyOf(columns.values());
+  }
+
+  private static List<String> cells(List<Field> columns, Map<String, Value> row) {
+    return columns.stream()
+        .map(column -> Optional.ofNullable(row.get(column.id())).map(column::words).orElse(""))
+        .toList();
+  }
+
+  private static Stream<String> names(Field field, Value value) {
+    if (value.open() instanceof Value.Rows table) {
+      return columns(field, table).stream()
+          .flatMap(
+              column ->
+                  table.rows().stream()
+                      .flatMap(row -> Stream.ofNullable(row.get(column.id())))
+                      .flatMap(cell -> names(column, cell)));
+    }
+    return value.open() instanceof Value.Text text && NAME_FIELD.matcher(field.id()).matches()
+        ? Arrays.stream(text.text().split("[;\\n]")).map(String::strip)
+        : Stream.empty();
+  }
+
+  /** The parts about this case, or the general parts if there is none, in every version. */
+  private static List<RecordSection> minutes(MeetingContent meeting, Optional<String> caseId) {
+    List<RecordSection> sections = new ArrayList<>();
+    for (MinutesView version : meeting.minutes()) {
+      String status = version.state() == MinutesView.State.CONFIRMED ? "confirmed" : "draft";
+      String title =
+          "Minutes of the "
+              + meeting.title()
+              + " (version "
+              + version.version()
+              + ", "
+              + status
+              + ")";
+      for (MinutesPart part : version.parts()) {
+        if (meeting.caseOf(part).equals(caseId)) {
+          List<Passage> notes =
+              part.text().isEmpty() ? List.of() : List.of(new Passage.Answer("Notes", part.text()));
+          sections.add(
+              new RecordSection(title + ": " + part.title(), false, "", part.says(), notes));
+        }
+      }
+    }
+    return sections;
+  }
+
+  private static List<HeldRecord.Attachment> attachments(MeetingContent meeting) {
+    AttachmentTarget target =
+        new AttachmentTarget.AtMeeting(meeting.row().body(), meeting.row().meeting());
+    return meeting.files().stream().map(file -> new HeldRecord.Attachment(target, file)).toList();
+  }
+
+  private List<RecordSection> ownNotes(String caseId) {
+    return request
+        .tx()
+        .repository(NoteRepository.class)
+        .of(request.partnership(), caseId, request.person())
+        .stream()
+        .map(
+            note ->
+                new RecordSection(
+                    "Private note",
+                    false,
+                    LondonTime.format(note.at()) + ". Written by " + request.caller().name() + ".",
+                    List.of(),
+                    List.of(new Passage.Answer("Note", note.content().utf8()))))
+        .toList();
+  }
+}

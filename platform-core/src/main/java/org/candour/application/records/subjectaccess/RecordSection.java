@@ -1,0 +1,82 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.document.pdf.Passage;
+
+/**
+ * One entry, note or part of minutes within a record.
+ *
+ * @param titleSearched whether the title can name a person, as an entry's can
+ * @param byline when and by whom it was written; may be empty
+ * @param context printed with the whole record only, and not searched
+ * @param content what is searched
+ */
+record RecordSection(
+    String title,
+    boolean titleSearched,
+    String byline,
+    List<Passage> context,
+    List<Passage> content) {
+  /** Whether the section as a whole is about the person, as in "Conflict of interest: Sam Reed". */
+  boolean isAbout(PersonQuery query) {
+    return titleSearched && query.matches(title);
+  }
+
+  /** The searched texts: one for each answer, and one for each row of a table. */
+  Stream<String> texts() {
+    return content.stream().flatMap(RecordSection::texts);
+  }
+
+  static Stream<String> texts(Passage passage) {
+    if (passage instanceof Passage.Table table) {
+      return table.rows().stream().map(RecordSection::rowText);
+    }
+    if (passage instanceof Passage.Answer answer) {
+      return Stream.of(answer.text());
+    }
+    if (passage instanceof Passage.Points points) {
+      return points.texts().stream();
+    }
+    return Stream.of(
+        passage instanceof Passage.Words words ? words.text() : ((Passage.Heading) passage).text());
+  }
+
+  private static String rowText(List<String> row) {
+    return row.stream().filter(cell -> !cell.isEmpty()).collect(Collectors.joining("; "));
+  }
+
+  /** Only the paragraphs and rows that match; empty if nothing does. */
+  Optional<RecordSection> extract(PersonQuery query) {
+    if (isAbout(query)) {
+      return Optional.of(this);
+    }
+    List<Passage> matching =
+        content.stream()
+            .filter(passage -> texts(passage).anyMatch(query::matches))
+            .map(passage -> narrow(passage, query))
+            .toList();
+    return matching.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new RecordSection(title, titleSearched, byline, List.of(), matching));
+  }
+
+  private static Passage narrow(Passage passage, PersonQuery query) {
+    if (passage instanceof Passage.Table table) {
+      return new Passage.Table(
+          table.name(),
+          table.heads(),
+          table.rows().stream().filter(row -> query.matches(rowText(row))).toList());
+    }
+    if (passage instanceof Passage.Answer answer) {
+      List<String> paragraphs = answer.text().lines().filter(query::matches).toList();
+      // A name may be split over two lines.
+      return paragraphs.isEmpty()
+          ? answer
+          : new Passage.Answer(answer.question(), String.join("\n", paragraphs));
+    }
+    return passage;
+  }
+}

@@ -1,0 +1,34 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * What the user chose to put in a bundle.
+ *
+ * @param records in the order in which they appear
+ * @param omittedFiles the ids of files to leave out
+ */
+public record Selection(PersonQuery query, Map<RecordId, Scope> records, Set<String> omittedFiles) {
+  /** The most records in one bundle. */
+  public static final int MAX_RECORDS = 500;
+
+  /** How much of a record is included. */
+  public enum Scope {
+    WHOLE,
+    /** Only the paragraphs, rows and files that name the person. */
+    EXTRACTS
+  }
+
+  public Selection {
+    records = Collections.unmodifiableMap(new LinkedHashMap<>(records));
+    omittedFiles = Set.copyOf(omittedFiles);
+  }
+
+  /** A meeting is never included whole: it concerns other families too. */
+  boolean isWhole(RecordId id) {
+    return id.kind() != RecordId.Kind.MEETING && records.get(id) == Scope.WHOLE;
+  }
+}

@@ -1,0 +1,128 @@
+package org.candour.application.records.subjectaccess;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.candour.application.cases.files.AttachmentSearch;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.identifiers.PersonName;
+import org.candour.application.common.identifiers.WordIndex;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.engine.text.NameComparator;
+
+/**
+ * Answers subject access requests. It stores nothing but access log entries.
+ *
+ * <p>Every method is empty for a user outside the business unit, and for a selection that includes
+ * a record the user cannot open.
+ */
+public record SubjectAccessService(QueryRunner queries, AttachmentSearch attachmentSearch) {
+  private static final String PREVIEW = "preparing a bundle";
+
+  /** Whether the user may answer subject access requests. A refusal is logged. */
+  public boolean isAllowed(TenantUser user) {
+    return new BusinessUnitReader(queries, user).isAllowed();
+  }
+
+  /** Page {@code page} (from 1) of the records that mention the person. */
+  public Optional<SubjectAccessResults> search(TenantUser user, PersonQuery query, int page) {
+    return asBusinessUnit(
+        user,
+        reader ->
+            new PersonSearch(
+                    reader, query, attachmentSearch.matching(user.partnership(), query::matches))
+                .run(page));
+  }
+
+  /** The files of a selection, and the names to suggest for redaction. */
+  public Optional<BundlePreview> preview(TenantUser user, Selection selection) {
+    return asBusinessUnit(user, reader -> preview(reader, selection));
+  }
+
+  /**
+   * A bundle that is built while it is sent.
+   *
+   * @param redact the names to remove; empty for the full bundle with its attachments
+   */
+  public Optional<Bundle> bundle(
+      TenantUser user, Selection selection, List<String> redact, AttachmentService attachments) {
+    Optional<NameRedactor> redactor =
+        redact.isEmpty()
+            ? Optional.empty()
+            : Optional.of(new NameRedactor(redact, selection.query()));
+    return asBusinessUnit(
+        user,
+        reader -> {
+          // Refuse now: once the response has begun, it can only break off.
+          selection.records().keySet().forEach(id -> reader.load(id, selection, PREVIEW));
+          return new Bundle(reader, attachments, selection, redactor);
+        });
+  }
+
+  private <T> Optional<T> asBusinessUnit(TenantUser user, Function<BusinessUnitReader, T> work) {
+    BusinessUnitReader reader = new BusinessUnitReader(queries, user);
+    try {
+      return reader.isAllowed() ? Optional.of(work.apply(reader)) : Optional.empty();
+    } catch (BusinessUnitReader.NoAccessException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static BundlePreview preview(BusinessUnitReader reader, Selection selection) {
+    reader.log(PREVIEW);
+    List<String> people = reader.read(request -> List.copyOf(request.data().names().values()));
+    Map<String, BundlePreview.FileLine> files = new LinkedHashMap<>();
+    Set<String> names = new HashSet<>();
+    Set<String> professionals = new HashSet<>();
+    List<String> omissions = new ArrayList<>();
+    for (RecordId id : selection.records().keySet()) {
+      HeldRecord held = reader.load(id, selection, PREVIEW);
+      for (HeldRecord.Attachment attachment : held.files()) {
+        FileView file = attachment.file();
+        boolean available = file.state() == FileView.State.OPENS;
+        files.putIfAbsent(
+            file.id(),
+            new BundlePreview.FileLine(
+                file.id(), file.name(), file.size(), held.title(), available));
+      }
+      names.addAll(held.knownNames());
+      professionals.addAll(namedIn(held, people));
+      omissions.addAll(held.omissions());
+    }
+    professionals.removeAll(names);
+    return new BundlePreview(
+        List.copyOf(files.values()),
+        suggestions(names, selection.query()),
+        suggestions(professionals, selection.query()),
+        omissions);
+  }
+
+  private static Set<String> namedIn(HeldRecord held, List<String> people) {
+    Map<String, PersonName> remaining = new HashMap<>();
+    people.forEach(name -> remaining.put(name, PersonName.of(name)));
+    remaining.values().removeIf(name -> !name.isUsable());
+    Set<String> named = new HashSet<>(remaining.keySet());
+    held.passages().stream()
+        .flatMap(RecordSection::texts)
+        .map(WordIndex::new)
+        .forEach(text -> remaining.values().removeIf(name -> name.findIn(text).isPresent()));
+    named.removeAll(remaining.keySet());
+    return named;
+  }
+
+  private static List<String> suggestions(Set<String> names, PersonQuery requester) {
+    return names.stream()
+        .filter(name -> NameRedactor.problemWith(List.of(name)).isEmpty())
+        .filter(name -> requester.names().stream().noneMatch(PersonName.of(name)::isSameAs))
+        .sorted(NameComparator.UK)
+        .toList();
+  }
+}

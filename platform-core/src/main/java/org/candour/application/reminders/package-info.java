@@ -1,8 +1,0 @@
-/**
- * Reminders about deadlines and actions, escalation when work is overdue, and notices sent by
- * email.
- */
-@NullMarked
-package org.candour.application.reminders;
-
-import org.jspecify.annotations.NullMarked;

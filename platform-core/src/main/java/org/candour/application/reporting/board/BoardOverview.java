@@ -1,0 +1,56 @@
+package org.candour.application.reporting.board;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.document.chart.Chart;
+import org.candour.domain.time.ReportPeriod;
+
+/**
+ * The partnership overview, as one reader may see it.
+ *
+ * @param years the years that can be chosen, latest first
+ * @param asAt the end of the chosen year, or today
+ * @param meeting the next meeting at which what is waiting can be dealt with
+ * @param waiting the first of the things that wait for the reader or the board
+ * @param moreWaiting how many more there are
+ * @param changes the latest milestones of reviews that the reader can open
+ * @param openActions whether the reader can open a live action that is still open
+ * @param openImportedActions the same for imported actions
+ * @param coverage says what the totals cover, and whether they are exact
+ * @param sparse whether it has no imported history and few reviews
+ */
+public record BoardOverview(
+    Caller caller,
+    LocalDate today,
+    ReportPeriod year,
+    List<ReportPeriod> years,
+    LocalDate asAt,
+    Optional<Meeting> meeting,
+    List<Item> waiting,
+    int moreWaiting,
+    List<Item> changes,
+    Chart liveReviews,
+    Chart actions,
+    Chart themes,
+    Chart timeliness,
+    boolean openActions,
+    boolean openImportedActions,
+    String coverage,
+    boolean sparse) {
+
+  /** A meeting of a body. */
+  public record Meeting(String body, LocalDate day) {}
+
+  /**
+   * Something to act on or to note.
+   *
+   * @param path its page, below the partnership's
+   */
+  public record Item(String kind, String title, String detail, String path) {}
+
+  public List<Chart> charts() {
+    return List.of(liveReviews, actions, themes, timeliness);
+  }
+}

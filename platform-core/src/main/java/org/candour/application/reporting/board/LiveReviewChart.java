@@ -1,0 +1,240 @@
+package org.candour.application.reporting.board;
+
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.figures.Counting;
+import org.candour.application.reporting.figures.FullReviews;
+import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reporting.smallnumbers.Count;
+import org.candour.application.reporting.smallnumbers.SmallNumbers;
+import org.candour.document.chart.Chart;
+import org.candour.document.chart.LegendEntry;
+import org.candour.document.chart.StackedBars;
+import org.candour.document.chart.Tone;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.StatutoryClock;
+import org.candour.engine.summary.ReviewSummary;
+
+/** Charts each live full review that the reader can open, by phase and against its target. */
+record LiveReviewChart(RequestContext request, Viewpoint viewpoint) {
+
+  private static final String TOPIC = "Live reviews";
+  private static final String FIRST_PHASE = "Setting up";
+  private static final int MAX_BARS = 12;
+  private static final double DAYS_IN_MONTH = 30.44;
+  private static final List<Tone> TONES =
+      List.of(Tone.MIST, Tone.SKY, Tone.BLUE, Tone.NAVY, Tone.GREY, Tone.REST, Tone.CREAM);
+
+  private record Phase(String name, LocalDate from) {}
+
+  Chart chart() {
+    FullReviews full = new FullReviews(request.caller().framework());
+    List<CountedRow> live =
+        viewpoint.reviews().stream()
+            .filter(
+                review ->
+                    full.isStatutoryOrDiscretionary(review)
+                        && review.isRunning()
+                        && review.published().isEmpty())
+            .filter(review -> review.signedOff().isEmpty() || target(review).isPresent())
+            .map(review -> new CountedRow(review, FullReviews.begun(review)))
+            .sorted(Comparator.comparing(CountedRow::day))
+            .toList();
+    if (live.isEmpty()) {
+      return Chart.empty(TOPIC, "No full reviews are under way", "");
+    }
+    Counting counting = viewpoint.counting(live);
+    List<CountedRow> open =
+        viewpoint.purpose() == Viewpoint.Purpose.READER
+            ? CountedRow.matching(live, row -> viewpoint.mayOpen(row.review()))
+            : List.of();
+    String headline = headline(live, counting);
+    if (open.isEmpty()) {
+      return Chart.empty(TOPIC, headline, "A review is drawn only for those who can open it.");
+    }
+    List<String> phases = new ArrayList<>(List.of(FIRST_PHASE));
+    List<CountedRow> drawn = open.stream().limit(MAX_BARS).toList();
+    Map<String, Assessment> cases = assess(drawn);
+    List<StackedBars.Bar> bars = drawn.stream().map(row -> bar(row, cases, phases)).toList();
+    String note =
+        (bars.stream().anyMatch(bar -> bar.target().isPresent())
+                ? "A dashed line marks each review’s own target."
+                : "No target is set.")
+            + (open.size() > MAX_BARS
+                ? " The " + MAX_BARS + " oldest are drawn, and the table has the rest."
+                : "")
+            + (counting.unopened() > 0
+                ? " Not drawn: "
+                    + Plural.of(SmallNumbers.PROTECTED.count(counting.unopened()), "review")
+                    + " that you cannot open."
+                : "");
+    List<LegendEntry> legend =
+        IntStream.range(0, phases.size())
+            .mapToObj(phase -> new LegendEntry(phases.get(phase), TONES.get(phase % TONES.size())))
+            .toList();
+    return new Chart(
+        TOPIC,
+        headline,
+        Optional.of(
+            new StackedBars(
+                legend, bars, StackedBars.Scale.MEASURED, "Months since the decision to review")),
+        List.of("Review", "Phase", "Months", "Target"),
+        open.stream()
+            .map(
+                row ->
+                    List.of(
+                        row.review().reference(),
+                        row.review()
+                            .position()
+                            .map(ReviewSummary.Position::phase)
+                            .orElse(row.review().typeName()),
+                        String.format(Locale.UK, "%.1f", months(row.day(), today())),
+                        target(row.review()).map(LondonTime::format).orElse("Not set")))
+            .toList(),
+        note);
+  }
+
+  private String headline(List<CountedRow> live, Counting counting) {
+    Predicate<CountedRow> isLate = row -> target(row.review()).filter(today()::isAfter).isPresent();
+    Count late =
+        counting
+            .breakdown(
+                List.of(
+                    CountedRow.matching(live, isLate), CountedRow.matching(live, isLate.negate())))
+            .get(0);
+    Count total = counting.disclosure().count(live.size());
+    if (late.withheld() || total.withheld() || late.value().getAsLong() == 0) {
+      boolean onTarget =
+          !late.withheld() && live.stream().allMatch(row -> target(row.review()).isPresent());
+      return Sentence.capitalise(Plural.of(total, "full review"))
+          + (total.text().equals("1") ? " is" : " are")
+          + " under way"
+          + (onTarget ? ", within target" : "");
+    }
+    return late.text()
+        + " of "
+        + Plural.of(total, "full review")
+        + (late.text().equals("1") ? " is past its target" : " are past their targets");
+  }
+
+  /** Returns the reviews' cases by id. */
+  private Map<String, Assessment> assess(List<CountedRow> rows) {
+    List<CaseRow> cases =
+        request
+            .tx()
+            .cases()
+            .byIds(
+                request.partnership(), rows.stream().map(row -> row.review().subject()).toList());
+    return request.data().cases().listed(cases).stream()
+        .collect(
+            Collectors.toMap(
+                stored -> stored.caseFile().subject().id(),
+                stored -> stored.assessment(request.now())));
+  }
+
+  private StackedBars.Bar bar(CountedRow row, Map<String, Assessment> cases, List<String> legend) {
+    List<Phase> phases = phases(row, cases);
+    List<StackedBars.Part> parts = new ArrayList<>();
+    for (int index = 0; index < phases.size(); index++) {
+      Phase phase = phases.get(index);
+      double length =
+          months(phase.from(), index + 1 < phases.size() ? phases.get(index + 1).from() : today());
+      if (length > 0 || index + 1 == phases.size()) {
+        if (!legend.contains(phase.name())) {
+          legend.add(phase.name());
+        }
+        parts.add(new StackedBars.Part(legend.indexOf(phase.name()), length, ""));
+      }
+    }
+    Optional<LocalDate> target = target(row.review());
+    long over = target.map(due -> ChronoUnit.DAYS.between(due, today())).orElse(0L);
+    return new StackedBars.Bar(
+        row.review().reference(),
+        phases.get(phases.size() - 1).name(),
+        parts,
+        target.stream().mapToDouble(due -> months(row.day(), due)).findFirst(),
+        over <= 0
+            ? ""
+            : (over < 14 ? Plural.of(over, "day") : Plural.of(over / 7, "week")) + " over");
+  }
+
+  /** Returns the phases reached since the decision, each from the day that its step opened. */
+  private List<Phase> phases(CountedRow row, Map<String, Assessment> cases) {
+    List<Phase> phases = new ArrayList<>(List.of(new Phase(FIRST_PHASE, row.day())));
+    Optional<ReviewStatus> review =
+        Optional.ofNullable(cases.get(row.review().subject()))
+            .flatMap(assessment -> assessment.review(row.review().review()));
+    review.stream()
+        .flatMap(
+            status ->
+                status.steps().stream()
+                    .filter(
+                        step ->
+                            step.state() != StepStatus.State.WAITS
+                                && step.state() != StepStatus.State.NOT_ASKED)
+                    .flatMap(
+                        step ->
+                            step
+                                .step()
+                                .labels()
+                                .phase()
+                                .map(
+                                    name ->
+                                        new Phase(
+                                            shortName(name),
+                                            status.waitingSince(
+                                                step.step(), step.step().owner().code())))
+                                .stream()))
+        .filter(phase -> !phase.from().isBefore(row.day()) && !phase.from().isAfter(today()))
+        .sorted(Comparator.comparing(Phase::from))
+        .forEachOrdered(
+            phase -> {
+              if (!phase.name().equals(phases.get(phases.size() - 1).name())) {
+                phases.add(phase);
+              }
+            });
+    return phases;
+  }
+
+  /** A phase is usually named after its review, as in "Full review, drafting". */
+  private static String shortName(String phase) {
+    return Sentence.capitalise(phase.substring(phase.lastIndexOf(',') + 1).strip());
+  }
+
+  /**
+   * A clock that ran out before the review began, or counts working days, belongs to the referral.
+   */
+  private static Optional<LocalDate> target(ReviewSummary review) {
+    return review
+        .position()
+        .flatMap(ReviewSummary.Position::clock)
+        .filter(clock -> clock.unit() != StatutoryClock.Unit.WORKING_DAY)
+        .map(ClockSnapshot::due)
+        .filter(FullReviews.begun(review)::isBefore);
+  }
+
+  private LocalDate today() {
+    return viewpoint.summaries().day();
+  }
+
+  private static double months(LocalDate from, LocalDate to) {
+    return ChronoUnit.DAYS.between(from, to) / DAYS_IN_MONTH;
+  }
+}

@@ -1,0 +1,178 @@
+package org.candour.application.reporting.board;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reporting.smallnumbers.Count;
+import org.candour.application.reporting.smallnumbers.SmallNumbers;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.document.xlsx.SpreadsheetColumn;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.summary.ReviewSummary;
+
+/**
+ * The log of the reviews that were open at any time in a year, as far as the reader can open them.
+ *
+ * @param unopened how many more there are
+ */
+public record ReviewLog(Caller caller, ReportPeriod year, List<Entry> entries, Count unopened) {
+
+  public static final List<String> COLUMNS =
+      List.of(
+          "Reference",
+          "Type",
+          "Received",
+          "Decided",
+          "Outcome",
+          "Endorsement",
+          "First time limit",
+          "Signed off",
+          "Published");
+
+  private static final int COLUMN_WIDTH = 28;
+
+  /**
+   * One review, with the answers of those who endorse its decision.
+   *
+   * @param openable whether the reader may open its page
+   */
+  public record Entry(ReviewSummary review, String endorsement, boolean openable, LocalDate today) {
+
+    public String outcome() {
+      return review.decision().map(ReviewSummary.Decision::label).orElse("");
+    }
+
+    public String timeliness() {
+      return review
+          .limit()
+          .map(
+              limit ->
+                  limit
+                      .onTime()
+                      .map(onTime -> onTime ? "Met" : "Missed")
+                      .orElseGet(() -> unmet(limit)))
+          .orElse("Not set");
+    }
+
+    private String unmet(FirstLimit limit) {
+      if (!review.isRunning()) {
+        return "Not measured";
+      }
+      return (limit.isOverdue(today) ? "Overdue: was due " : "Due ")
+          + LondonTime.format(limit.due());
+    }
+
+    /**
+     * Returns its values in the order of {@link #COLUMNS}: text, a date, or empty text for no date.
+     */
+    public List<Object> cells() {
+      return List.of(
+          review.reference(),
+          review.typeName() + (review.imported() ? " (imported)" : ""),
+          review.received(),
+          day(review.decided()),
+          outcome(),
+          endorsement,
+          timeliness(),
+          day(review.signedOff()),
+          day(review.published()));
+    }
+
+    private static Object day(Optional<LocalDate> day) {
+      return day.<Object>map(known -> known).orElse("");
+    }
+  }
+
+  static ReviewLog of(RequestContext request, ReviewSummaries summaries, ReportPeriod year) {
+    List<ReviewSummary> all =
+        summaries.reviews().stream()
+            .filter(
+                review ->
+                    !review.received().isAfter(year.last())
+                        && review.ended().filter(year.first()::isAfter).isEmpty())
+            .toList();
+    List<Entry> entries =
+        all.stream()
+            .filter(summaries::maySee)
+            .map(
+                review ->
+                    new Entry(
+                        summaries.forDisplay(review),
+                        endorsement(request, review),
+                        summaries.mayOpen(review),
+                        summaries.day()))
+            .toList();
+    return new ReviewLog(
+        request.caller(),
+        year,
+        entries,
+        SmallNumbers.PROTECTED.count((long) all.size() - entries.size()));
+  }
+
+  private static String endorsement(RequestContext request, ReviewSummary review) {
+    if (review.imported() || review.decision().isEmpty()) {
+      return "";
+    }
+    return request
+        .data()
+        .cases()
+        .load(review.subject(), request.now())
+        .assessment()
+        .review(review.review())
+        .stream()
+        .flatMap(status -> status.steps().stream())
+        .filter(
+            step ->
+                step.step() instanceof Step.Endorsement
+                    && step.state() != StepStatus.State.NOT_ASKED
+                    && step.state() != StepStatus.State.WAITS)
+        .map(step -> step.step().owner().name() + ": " + step.outcomeLabel().orElse("awaited"))
+        .collect(Collectors.joining("; "));
+  }
+
+  public SpreadsheetDownload spreadsheet() {
+    Set<String> dates = Set.of("Received", "Decided", "Signed off", "Published");
+    List<SpreadsheetColumn> columns =
+        COLUMNS.stream()
+            .map(
+                name ->
+                    dates.contains(name)
+                        ? SpreadsheetColumn.day(name)
+                        : SpreadsheetColumn.text(name, COLUMN_WIDTH))
+            .toList();
+    return new SpreadsheetDownload(
+        "Review log " + year.label(),
+        workbook -> {
+          workbook.sheet(
+              "Reviews",
+              columns,
+              sheet -> {
+                for (Entry entry : entries) {
+                  sheet.row(entry.cells().toArray());
+                }
+              });
+          workbook.sheet(
+              "About",
+              List.of(SpreadsheetColumn.text("What is left out", 4 * COLUMN_WIDTH)),
+              sheet -> sheet.row(coverage()));
+        });
+  }
+
+  /** Says what the log leaves out. */
+  public String coverage() {
+    return (unopened.text().equals("0")
+            ? ""
+            : "Not listed: " + Plural.of(unopened, "review") + " that you cannot open. ")
+        + Viewpoint.CONFLICTS;
+  }
+}

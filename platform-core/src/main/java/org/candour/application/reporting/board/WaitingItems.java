@@ -1,0 +1,228 @@
+package org.candour.application.reporting.board;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.progress.OpenTaskRow;
+import org.candour.application.common.store.progress.ProgressRepository;
+import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.application.reporting.figures.CountedRow;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
+
+/** Finds what waits for the reader or, for those who serve and scrutinise it, for the board. */
+final class WaitingItems {
+
+  private static final int MAX_CHANGES = 5;
+  private static final int RECENT_DAYS = 90;
+
+  private final RequestContext request;
+  private final ReviewSummaries summaries;
+  private final Framework framework;
+  private final Predicate<Owner> isWanted;
+
+  WaitingItems(RequestContext request, ReviewSummaries summaries) {
+    this.request = request;
+    this.summaries = summaries;
+    framework = request.caller().framework();
+    Owner.ResolutionContext seats =
+        framework.seats(request.data().appointments().at(request.now()), Facts.none());
+    Set<String> boards = request.caller().maySeeAccessLog() ? approversOfAnnualReports() : Set.of();
+    Map<String, Boolean> wanted = new HashMap<>();
+    isWanted =
+        owner ->
+            wanted.computeIfAbsent(
+                owner.code(),
+                code ->
+                    boards.contains(code)
+                        || owner.isHeldBy(request.person(), summaries.day(), seats));
+  }
+
+  /** A policy does not say which body is its board, but the board approves the annual report. */
+  private Set<String> approversOfAnnualReports() {
+    return framework.matterTypes().stream()
+        .filter(
+            type -> type.steps().stream().anyMatch(step -> PublicationRules.of(step).isPresent()))
+        .flatMap(
+            type ->
+                PeriodReportTemplate.of(type)
+                    .flatMap(report -> ReviewDocument.find(type, report.document()))
+                    .stream())
+        .flatMap(document -> document.signOffs().stream())
+        .map(step -> step.owner().code())
+        .collect(Collectors.toSet());
+  }
+
+  /** A decision, and the code of whoever makes it. */
+  record Decision(String owner, BoardOverview.Item item) {}
+
+  /** Returns the next meeting that can make all these decisions. */
+  Optional<BoardOverview.Meeting> nextMeeting(List<Decision> decisions) {
+    return request
+        .tx()
+        .meetings()
+        .upcoming(request.partnership(), LondonTime.startOf(summaries.day()))
+        .stream()
+        .filter(
+            meeting -> {
+              Owner body = new Owner.OfBody(meeting.body(), meeting.body());
+              return isWanted.test(body)
+                  && decisions.stream().allMatch(decision -> decision.owner().equals(body.code()));
+            })
+        .min(Comparator.comparing(MeetingRow::startsAt))
+        .map(
+            meeting ->
+                new BoardOverview.Meeting(
+                    request.bodyName(meeting.body()), LondonTime.dayOf(meeting.startsAt())));
+  }
+
+  /** Returns the decisions that can be made now, most urgent first. */
+  List<Decision> decisions() {
+    Map<SummaryRepository.ReviewKey, ReviewSummary> open =
+        summaries.counted().stream()
+            .filter(row -> !row.imported() && row.isRunning() && summaries.mayOpen(row))
+            .collect(
+                Collectors.toMap(
+                    row -> new SummaryRepository.ReviewKey(row.subject(), row.review()),
+                    row -> row));
+    List<String> cases =
+        open.keySet().stream().map(SummaryRepository.ReviewKey::caseId).distinct().toList();
+    Map<String, List<OpenTaskRow>> tasks =
+        request.tx().repository(ProgressRepository.class).tasksOf(request.partnership(), cases);
+    record Waiting(ReviewSummary review, OpenTaskRow task) {}
+    return open.values().stream()
+        .flatMap(
+            review ->
+                tasks.getOrDefault(review.subject(), List.of()).stream()
+                    .filter(task -> task.review().equals(review.review()))
+                    .map(task -> new Waiting(review, task)))
+        .sorted(
+            Comparator.comparing((Waiting item) -> item.task().dueAt().orElse(Instant.MAX))
+                .thenComparing(item -> item.review().reference())
+                .thenComparing(item -> item.task().review()))
+        .flatMap(item -> decision(item.review(), item.task()).stream())
+        .toList();
+  }
+
+  private Optional<Decision> decision(ReviewSummary review, OpenTaskRow task) {
+    return framework
+        .pathway(review.type())
+        .flatMap(type -> type.step(task.step()))
+        .filter(step -> !(step instanceof Step.Obligation) && isWanted.test(step.owner()))
+        .map(
+            step -> {
+              boolean signOff =
+                  step.asks().stream().anyMatch(ask -> ask.document().signsOff().isPresent());
+              int made = review.recommendations().size();
+              String detail =
+                  review
+                          .position()
+                          .map(ReviewSummary.Position::phase)
+                          .filter(phase -> review.kind() != ReviewSummary.Kind.MATTER)
+                          .orElse(review.typeName())
+                      + "."
+                      + (signOff && made > 0
+                          ? " It makes " + Plural.of(made, "recommendation") + "."
+                          : "")
+                      + task.dueAt()
+                          .map(due -> " Due " + LondonTime.format(LondonTime.lastDay(due)) + ".")
+                          .orElse("");
+              return new Decision(
+                  step.owner().code(),
+                  new BoardOverview.Item(
+                      signOff ? "To sign off" : "To decide",
+                      review.reference() + ": " + Sentence.uncapitalise(task.name()),
+                      detail,
+                      review.path()));
+            });
+  }
+
+  /** Returns the overdue actions that the reader may see, as one item. */
+  Optional<BoardOverview.Item> overdueActions() {
+    List<ReviewSummary> seen = summaries.counted().stream().filter(summaries::maySee).toList();
+    List<CountedRow> overdue =
+        CountedRow.actions(
+            seen, action -> action.due().filter(due -> action.isOverdue(summaries.day())));
+    long imported = overdue.stream().filter(row -> row.review().imported()).count();
+    boolean partial = seen.size() < summaries.counted().size();
+    String importedPath = request.caller().readsHistory() ? "history?actions=open" : "overview";
+    return overdue.stream()
+        .map(CountedRow::day)
+        .min(Comparator.naturalOrder())
+        .map(
+            oldest ->
+                new BoardOverview.Item(
+                    "To challenge",
+                    (partial ? "At least " : "") + Plural.of(overdue.size(), "overdue action"),
+                    (overdue.size() == 1 ? "It" : "The oldest")
+                        + " was due on "
+                        + LondonTime.format(oldest)
+                        + "."
+                        + (imported == 0
+                            ? ""
+                            : " This includes " + imported + " from imported history.")
+                        + (partial ? " Cases that you cannot open may have more." : ""),
+                    imported < overdue.size() ? "actions?which=overdue" : importedPath));
+  }
+
+  /** Returns whether the reader may open an action, live or imported, that is still open. */
+  boolean hasOpenActions(boolean imported) {
+    return summaries.counted().stream()
+        .filter(row -> row.imported() == imported && summaries.mayOpen(row))
+        .flatMap(row -> row.actions().stream())
+        .anyMatch(ActionSummary::isOpen);
+  }
+
+  List<BoardOverview.Item> changes() {
+    Milestones recent = new Milestones(summaries.day().minusDays(RECENT_DAYS), new ArrayList<>());
+    for (ReviewSummary review : summaries.reviews()) {
+      if (summaries.mayOpen(review)) {
+        recent.add(review, Optional.of(review.received()), "Referred: " + review.typeName());
+        recent.add(
+            review,
+            review.decided(),
+            "Decided: " + review.decision().map(ReviewSummary.Decision::label).orElse(""));
+        recent.add(review, review.signedOff(), "Report signed off");
+        recent.add(review, review.published(), "Report published");
+      }
+    }
+    return recent.found().stream()
+        .sorted(Map.Entry.<LocalDate, BoardOverview.Item>comparingByKey().reversed())
+        .limit(MAX_CHANGES)
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private record Milestones(LocalDate since, List<Map.Entry<LocalDate, BoardOverview.Item>> found) {
+    void add(ReviewSummary review, Optional<LocalDate> day, String what) {
+      day.filter(since::isBefore)
+          .ifPresent(
+              when ->
+                  found.add(
+                      Map.entry(
+                          when,
+                          new BoardOverview.Item(
+                              LondonTime.format(when), review.reference(), what, review.path()))));
+    }
+  }
+}

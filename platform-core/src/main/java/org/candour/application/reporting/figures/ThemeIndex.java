@@ -1,0 +1,68 @@
+package org.candour.application.reporting.figures;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.common.store.learning.FindingRow;
+import org.candour.application.common.store.learning.LearningRepository;
+import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.domain.learning.Themes;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.summary.ReviewSummary;
+
+/** The confirmed themes of live and imported reviews, with the day on which each was found. */
+public final class ThemeIndex {
+
+  private record Use(String theme, LocalDate day) {}
+
+  private final Map<SummaryRepository.ReviewKey, List<Use>> uses = new HashMap<>();
+  private final Themes themes;
+
+  public ThemeIndex(RequestContext request) {
+    themes = request.data().history().themes(LondonTime.dayOf(request.now()));
+    for (FindingRow finding :
+        request.tx().repository(LearningRepository.class).findings(request.partnership())) {
+      add(finding.caseId(), finding.review(), finding.themes(), finding.foundOn());
+    }
+    for (PastReview past :
+        request.tx().repository(HistoryRepository.class).withoutText(request.partnership())) {
+      add(past.id(), "", past.themes(), past.dates().learned());
+      past.items().forEach(item -> add(past.id(), "", item.themes(), past.dates().learned()));
+    }
+  }
+
+  private void add(String subject, String review, List<String> ids, LocalDate day) {
+    ids.forEach(
+        id ->
+            uses.computeIfAbsent(
+                    new SummaryRepository.ReviewKey(subject, review), key -> new ArrayList<>())
+                .add(new Use(id, day)));
+  }
+
+  /** Returns the reviews that found each theme in a period, by the theme's present name. */
+  public Map<String, List<CountedRow>> in(ReportPeriod period, List<ReviewSummary> reviews) {
+    Map<String, List<CountedRow>> byName = new TreeMap<>();
+    for (ReviewSummary review : reviews) {
+      Set<String> seen = new HashSet<>();
+      for (Use use :
+          uses.getOrDefault(
+              new SummaryRepository.ReviewKey(review.subject(), review.review()), List.of())) {
+        if (period.contains(use.day()) && seen.add(use.theme())) {
+          byName
+              .computeIfAbsent(themes.get(use.theme()).name(), name -> new ArrayList<>())
+              .add(new CountedRow(review, use.day()));
+        }
+      }
+    }
+    return byName;
+  }
+}

@@ -1,0 +1,90 @@
+package org.candour.application.reporting.history;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.HistoryCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.imports.ImportService;
+import org.candour.application.common.imports.TableImport;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.document.table.TableFile;
+import org.candour.domain.journal.HistoryEvent;
+import org.candour.domain.rule.Reason;
+
+/**
+ * Imports one file of history in one transaction. It creates no case, task or email.
+ *
+ * @param version the history's version when the target was read
+ */
+record HistoryImport(
+    CommandRunner runner, QueryRunner queries, TenantUser user, HistoryTarget target, long version)
+    implements TableImport {
+  /** Returns a number that rises with each change to the history, since each is journalled. */
+  static long version(PartnershipData.Journal journal) {
+    return journal.entries().stream().filter(entry -> entry.what() instanceof HistoryEvent).count();
+  }
+
+  @Override
+  public ImportPreview<HistoryChange> preview(TableFile file, ImportChoices choices) {
+    return imports().preview(file, target, choices);
+  }
+
+  @Override
+  public Outcome<ImportResult> confirm(TableFile file, ImportChoices choices) {
+    ImportPreview<HistoryChange> preview = preview(file, choices);
+    if (!preview.canSave()) {
+      return new Outcome.Done<>(ImportResult.unsaved(preview));
+    }
+    Outcome<ImportResult> outcome =
+        runner.write(
+            user,
+            new HistoryCommand.ImportHistory(preview.taken().size()),
+            CommandOptions.now(),
+            Optional.empty(),
+            context -> {
+              save(context, preview.parsedRows());
+              return new CommandRunner.Written<>(new ImportResult(preview, true, List.of()), "");
+            },
+            repeated -> new Outcome.Done<>(ImportResult.unsaved(preview)));
+    if (outcome instanceof Outcome.Done<ImportResult>) {
+      imports().remember(preview);
+    }
+    return outcome;
+  }
+
+  private void save(CommandContext context, List<HistoryChange> changes) {
+    List<PastReview> reviews = HistoryChange.reviews(changes);
+    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    HistoryService.append(
+        context,
+        journal,
+        new HistoryEvent.HistoryImported(
+            reviews.stream().map(PastReview::id).toList(), changes.size()));
+    if (version(journal) != version) {
+      throw new RollbackException(
+          new Outcome.Refused<>(
+              List.of(
+                  Reason.integrity(
+                          "file",
+                          "The history changed while this file was being read, so nothing was saved.")
+                      .withRemedy("Check the preview, then save again."))));
+    }
+    context.tx().repository(HistoryRepository.class).save(context.partnership(), reviews);
+  }
+
+  private ImportService imports() {
+    return new ImportService(queries, user, "history-" + target.contents().code());
+  }
+}

@@ -1,0 +1,25 @@
+package org.candour.application.reporting.history;
+
+import java.util.List;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.learning.Themes;
+import org.candour.domain.time.LondonTime;
+
+/** Turns the ids in imported history into the policy's names. */
+public record HistoryNames(Framework framework, Themes allThemes) {
+  static HistoryNames of(RequestContext request) {
+    return new HistoryNames(
+        request.caller().framework(),
+        request.data().history().themes(LondonTime.dayOf(request.now())));
+  }
+
+  /** Returns an agency's name; empty for an action that no one agency owns. */
+  public String agency(String id) {
+    return id.isEmpty() ? "" : framework.register().agencyName(id);
+  }
+
+  public List<String> themes(List<String> ids) {
+    return allThemes.names(ids);
+  }
+}

@@ -1,0 +1,244 @@
+package org.candour.application.reporting.history;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.HistoryCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.TableImport;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.HistoryEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Imported history. The business unit imports and removes it, and the scrutineer can also read it.
+ * For anyone else, every result is empty.
+ */
+public record HistoryService(CommandRunner runner, QueryRunner queries) {
+  private static final int PAGE_SIZE = 50;
+
+  /** Returns an importer for the history as it is now. Use it for one request only. */
+  public Optional<TableImport> importer(TenantUser user, HistoryContents contents) {
+    return queries.find(
+        user,
+        ReadKind.PAPER,
+        request ->
+            Optional.of(request)
+                .filter(allowed -> allowed.caller().inBusinessUnit())
+                .map(
+                    allowed -> {
+                      // before the history, so that a change in between is detected
+                      long version =
+                          HistoryImport.version(PartnershipJournal.of(request).journal());
+                      return new HistoryImport(
+                          runner, queries, user, target(request, contents), version);
+                    }));
+  }
+
+  private static HistoryTarget target(RequestContext request, HistoryContents contents) {
+    AccessScope scope =
+        new AccessScope(request.person(), true, Set.of(), LondonTime.dayOf(request.now()));
+    return new HistoryTarget(
+        contents,
+        HistoryNames.of(request),
+        repository(request).all(request.partnership()),
+        request.tx().cases().accessibleTo(request.partnership(), scope).stream()
+            .map(CaseRow::reference)
+            .collect(Collectors.toSet()),
+        request.now());
+  }
+
+  /**
+   * Returns page {@code number} (from 1) of the past reviews, latest first.
+   *
+   * @param onlyDue whether to list only those that are due for disposal
+   */
+  public Optional<ListRows.Page<PastReviewView>> list(
+      TenantUser user, boolean onlyDue, int number) {
+    return read(
+        user,
+        "Imported history",
+        request ->
+            Optional.of(
+                ListRows.Page.of(
+                    repository(request).all(request.partnership()).stream()
+                        .map(review -> PastReviewView.of(request, review))
+                        .filter(view -> !onlyDue || view.isDueForDisposal())
+                        .toList(),
+                    number,
+                    PAGE_SIZE)));
+  }
+
+  /** Returns the past reviews that have an action still open, latest first. */
+  public Optional<List<PastReview>> withOpenActions(TenantUser user) {
+    return read(
+        user,
+        "Imported history",
+        request ->
+            Optional.of(
+                repository(request).all(request.partnership()).stream()
+                    .filter(review -> !review.openActions().isEmpty())
+                    .toList()));
+  }
+
+  /** Counts the past reviews whose retention period has ended. */
+  public long countDueForDisposal(TenantUser user) {
+    return queries
+        .read(
+            user,
+            request ->
+                mayRead(request)
+                    ? repository(request).withoutText(request.partnership()).stream()
+                        .filter(review -> PastReviewView.of(request, review).isDueForDisposal())
+                        .count()
+                    : 0L)
+        .orElse(0L);
+  }
+
+  public Optional<PastReviewView> view(TenantUser user, String id) {
+    return read(
+        user,
+        "Past review " + id,
+        request ->
+            repository(request)
+                .find(request.partnership(), id)
+                .map(review -> PastReviewView.of(request, review)));
+  }
+
+  /** Runs a query, and records what it shows in the partnership's own access log. */
+  private <T> Optional<T> read(
+      TenantUser user, String what, Function<RequestContext, Optional<T>> query) {
+    return queries.find(
+        user,
+        ReadKind.PAPER,
+        request -> {
+          Optional<T> shown = mayRead(request) ? query.apply(request) : Optional.empty();
+          if (shown.isPresent()) {
+            request
+                .accessLog()
+                .logPaper(request.caller(), what, false, Ids.ofPartnership(request.partnership()));
+          }
+          return shown;
+        });
+  }
+
+  private static boolean mayRead(RequestContext request) {
+    return request.caller().readsHistory();
+  }
+
+  /** Deletes a past review, or one of its items, for good. */
+  public Outcome<Integer> remove(
+      TenantUser user, HistoryCommand.RemoveHistory command, CommandOptions options) {
+    return write(user, command, options, context -> remove(context, command));
+  }
+
+  /** Deletes all imported history for good. */
+  public Outcome<Integer> removeAll(
+      TenantUser user, HistoryCommand.RemoveAllHistory command, CommandOptions options) {
+    return write(user, command, options, context -> removeAll(context, command));
+  }
+
+  /** Runs a removal, whose result is the number of past reviews concerned. */
+  private Outcome<Integer> write(
+      TenantUser user,
+      HistoryCommand command,
+      CommandOptions options,
+      Function<CommandContext, Integer> removal) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.empty(),
+        context -> {
+          if (!context.caller().inBusinessUnit()) {
+            throw notFound();
+          }
+          int reviews = removal.apply(context);
+          return new CommandRunner.Written<>(reviews, Integer.toString(reviews));
+        },
+        reviews -> new Outcome.Done<>(Integer.valueOf(reviews)));
+  }
+
+  private static int remove(CommandContext context, HistoryCommand.RemoveHistory command) {
+    HistoryRepository repository = repository(context.request());
+    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    PastReview review =
+        repository
+            .find(context.partnership(), command.review())
+            .filter(found -> command.item().map(id -> found.item(id).isPresent()).orElse(true))
+            .orElseThrow(HistoryService::notFound);
+    recordRemoval(context, journal, List.of(review.id()), command.item(), command.reason());
+    command
+        .item()
+        .ifPresentOrElse(
+            item -> repository.save(context.partnership(), List.of(review.without(item))),
+            () -> repository.delete(context.partnership(), List.of(review.id())));
+    return 1;
+  }
+
+  private static int removeAll(CommandContext context, HistoryCommand.RemoveAllHistory command) {
+    HistoryRepository repository = repository(context.request());
+    PartnershipData.Journal journal = PartnershipJournal.of(context.request()).journal();
+    List<String> ids =
+        repository.withoutText(context.partnership()).stream().map(PastReview::id).toList();
+    if (ids.isEmpty() || ids.size() != command.reviews()) {
+      String message =
+          ids.isEmpty()
+              ? "There is no imported history."
+              : "To confirm, enter the number of past reviews, which is " + ids.size() + ".";
+      throw new RollbackException(new Outcome.Refused<>(List.of(Reason.input("reviews", message))));
+    }
+    recordRemoval(context, journal, ids, Optional.empty(), command.reason());
+    repository.delete(context.partnership(), ids);
+    return ids.size();
+  }
+
+  private static void recordRemoval(
+      CommandContext context,
+      PartnershipData.Journal journal,
+      List<String> reviews,
+      Optional<String> item,
+      String reason) {
+    append(
+        context,
+        journal,
+        new HistoryEvent.HistoryRemoved(
+            reviews, item, Map.of(HistoryEvent.HistoryRemoved.REASON, new Value.Text(reason))));
+    // A saved form may hold the tables of an import.
+    context.tx().journals().eraseCopies(context.partnership(), reviews.get(0));
+  }
+
+  private static RollbackException notFound() {
+    return new RollbackException(new Outcome.NotFound<>("past review"));
+  }
+
+  /** Read the journal before the history, so that a change in between is a write conflict. */
+  static void append(CommandContext context, PartnershipData.Journal journal, HistoryEvent event) {
+    PartnershipJournal.of(context.request())
+        .append(journal, context.proposal(List.of(event)), false, context.caller().framework());
+  }
+
+  private static HistoryRepository repository(RequestContext request) {
+    return request.tx().repository(HistoryRepository.class);
+  }
+}

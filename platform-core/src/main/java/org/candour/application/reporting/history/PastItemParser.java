@@ -1,0 +1,393 @@
+package org.candour.application.reporting.history;
+
+import static org.candour.application.reporting.history.HistoryColumns.ACTION;
+import static org.candour.application.reporting.history.HistoryColumns.ACTION_NUMBER;
+import static org.candour.application.reporting.history.HistoryColumns.FINDING;
+import static org.candour.application.reporting.history.HistoryColumns.FINDING_NUMBER;
+import static org.candour.application.reporting.history.HistoryColumns.GOOD_PRACTICE;
+import static org.candour.application.reporting.history.HistoryColumns.NONE;
+import static org.candour.application.reporting.history.HistoryColumns.RECOMMENDATION;
+import static org.candour.application.reporting.history.HistoryColumns.RECOMMENDATION_NUMBER;
+import static org.candour.application.reporting.history.HistoryColumns.REVIEW;
+import static org.candour.application.reporting.history.HistoryColumns.THEMES;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.candour.application.common.imports.ImportRow;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastItem.Kind;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.PastItemMerger.Identity;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Parses rows of findings, recommendations or actions. A blank review or recommendation continues
+ * the one above, and a heading gives its theme to the rows below.
+ */
+final class PastItemParser {
+  private static final int MAX_TEXT = 4_000;
+  private static final int MAX_NUMBER = 40;
+  private static final int MAX_ITEMS = 500;
+  private static final int MAX_HEADING_WORDS = 5;
+  private static final Pattern BULLET = Pattern.compile("^(?:[-•*]|\\(?\\w{1,2}[.)])\\s+");
+
+  private final HistoryTarget target;
+  private final Set<String> options;
+  private final HistoryNames names;
+  private final PastItemMerger merger;
+  private final Map<String, String> reviewsByKey = new HashMap<>();
+
+  private String reviewAbove = "";
+  private List<String> headingThemes = List.of();
+
+  /** The recommendation above. Its text is empty if there is none. */
+  private Recommendation above = Recommendation.NONE;
+
+  private record Recommendation(String review, String number, String text) {
+    static final Recommendation NONE = new Recommendation("", "", "");
+  }
+
+  PastItemParser(HistoryTarget target, Set<String> options) {
+    this.target = target;
+    this.options = options;
+    this.names = target.names();
+    this.merger = new PastItemMerger(target.stored(), target.now());
+    // A title that two reviews share names neither, and a reference comes before any title.
+    target
+        .stored()
+        .forEach(
+            review ->
+                reviewsByKey.merge(HistoryTarget.key(review.title()), review.id(), (a, b) -> ""));
+    target
+        .stored()
+        .forEach(review -> reviewsByKey.put(HistoryTarget.key(review.reference()), review.id()));
+    reviewsByKey.remove("");
+    reviewsByKey.values().removeIf(String::isEmpty);
+  }
+
+  void startSheet() {
+    reviewAbove = "";
+    headingThemes = List.of();
+    above = Recommendation.NONE;
+  }
+
+  Optional<HistoryChange> parse(HistoryCells cells) {
+    ImportRow row = cells.row();
+    Optional<String> heading = heading(row);
+    if (heading.isPresent()) {
+      return row.reject(heading.get());
+    }
+    Optional<String> review = review(cells);
+    if (review.isEmpty()) {
+      return Optional.empty();
+    }
+    if (merger.review(review.get()).items().size() >= MAX_ITEMS) {
+      return row.reject(
+          "A past review can have up to " + MAX_ITEMS + " findings, recommendations and actions.");
+    }
+    return switch (target.contents()) {
+      case FINDINGS -> single(cells, review.get(), Kind.FINDING, FINDING, FINDING_NUMBER);
+      case RECOMMENDATIONS ->
+          single(cells, review.get(), Kind.RECOMMENDATION, RECOMMENDATION, RECOMMENDATION_NUMBER);
+      case REVIEWS, ACTIONS -> planRow(cells, review.get());
+    };
+  }
+
+  /** Returns why the row is left out, if it only names a review or a theme for the rows below. */
+  private Optional<String> heading(ImportRow row) {
+    String column = row.onlyColumn().orElse("");
+    String text = row.line(column);
+    if (column.equals(REVIEW) && reviewsByKey.containsKey(HistoryTarget.key(text))) {
+      reviewAbove = text;
+      headingThemes = List.of();
+      return Optional.of("A heading that names the review of the rows below.");
+    }
+    boolean isShort = text.split(" ", -1).length <= MAX_HEADING_WORDS && !text.endsWith(".");
+    boolean inPlan = target.contents() == HistoryContents.ACTIONS && column.equals(RECOMMENDATION);
+    if (!column.equals(THEMES) && !(isShort && (inPlan || column.endsWith("-number")))) {
+      return Optional.empty();
+    }
+    headingThemes =
+        row
+            .value(THEMES, text.replaceFirst("(?i)^theme\\s*\\d*\\s*[:.–-]\\s*", ""), NONE)
+            .filter(id -> !id.equals(NONE))
+            .stream()
+            .toList();
+    above = Recommendation.NONE;
+    return Optional.of(
+        headingThemes.isEmpty()
+            ? "A heading. To give the rows below a theme, select one under “Match the values”."
+            : "A heading. The rows below get the theme “"
+                + names.themes(headingThemes).get(0)
+                + "”.");
+  }
+
+  /** A sheet without references belongs to one review, which its name may give. */
+  private Optional<String> review(HistoryCells cells) {
+    ImportRow row = cells.row();
+    String text = row.line(REVIEW);
+    if (text.isEmpty() && !reviewAbove.isEmpty()) {
+      text = reviewAbove;
+      row.guess(REVIEW, "No review is given, so it belongs to the one above.");
+    } else if (!text.equals(reviewAbove) && !reviewAbove.isEmpty()) {
+      headingThemes = List.of();
+    }
+    reviewAbove = text;
+    String known = reviewsByKey.get(HistoryTarget.key(text));
+    if (known != null) {
+      return Optional.of(known);
+    }
+    Optional<String> chosen =
+        row.valueInSheet(
+            REVIEW,
+            text,
+            text.isEmpty()
+                ? reviewsByKey.getOrDefault(HistoryTarget.key(row.sheetName()), "")
+                : "");
+    if (chosen.isEmpty() && text.isEmpty()) {
+      cells.unmatched(REVIEW, text);
+    } else if (chosen.isEmpty()) {
+      row.reject(
+          REVIEW,
+          ImportRow.quote(text)
+              + " is not a past review. Import that review first, or select it under “Match the values”.");
+    }
+    return chosen;
+  }
+
+  /** Returns the row's themes with those of its heading; empty if its sheet gives none. */
+  private Optional<List<String>> themes(HistoryCells cells) {
+    return cells.row().has(THEMES) || !headingThemes.isEmpty()
+        ? Optional.of(
+            Stream.concat(headingThemes.stream(), cells.themes().stream()).distinct().toList())
+        : Optional.empty();
+  }
+
+  private Optional<HistoryChange> single(
+      HistoryCells cells, String review, Kind kind, String column, String numberColumn) {
+    ImportRow row = cells.row();
+    String text = cells.limited(column, row.text(column), MAX_TEXT);
+    if (text.isEmpty()) {
+      return row.reject("It has no " + column + ".");
+    }
+    String number = cells.limited(numberColumn, row.line(numberColumn), MAX_NUMBER);
+    Identity identity = new Identity(kind, number, "", text, "", cells.source());
+    Optional<PastItem> repeated = merger.repeated(review, identity).findFirst();
+    if (repeated.isPresent()) {
+      return row.reject("The same as an earlier row for this review.");
+    }
+    PastItem old = merger.find(review, identity);
+    PastItem item =
+        new PastItem(
+            old.id(),
+            kind,
+            cells.orStored(numberColumn, () -> number, old.number()),
+            "",
+            text,
+            themes(cells).orElse(old.themes()),
+            cells.orStored(GOOD_PRACTICE, () -> isGoodPractice(cells), old.goodPractice()),
+            PastItem.Progress.NONE,
+            cells.notes(old.notes()),
+            cells.source());
+    if (row.isRejected()) {
+      return Optional.empty();
+    }
+    List<String> shown = new ArrayList<>(List.of(text));
+    if (kind == Kind.FINDING) {
+      shown.add(item.goodPractice() ? "Yes" : "No");
+    }
+    shown.add(String.join(", ", names.themes(item.themes())));
+    return change(row, review, save(row, review, old, item), shown);
+  }
+
+  private static boolean isGoodPractice(HistoryCells cells) {
+    ImportRow row = cells.row();
+    String text = row.line(GOOD_PRACTICE);
+    if (text.isEmpty()) {
+      return false;
+    }
+    String usual =
+        Map.of("y", "yes", "true", "yes", "n", "no", "false", "no")
+            .getOrDefault(text.toLowerCase(Locale.UK), "");
+    Optional<String> value = row.value(GOOD_PRACTICE, text, usual);
+    if (value.isEmpty()) {
+      cells.unmatched(GOOD_PRACTICE, text);
+    }
+    return value.filter("yes"::equals).isPresent();
+  }
+
+  private Optional<HistoryChange> planRow(HistoryCells cells, String review) {
+    ImportRow row = cells.row();
+    Recommendation recommendation = recommendation(cells, review);
+    List<String> texts = actionTexts(cells);
+    if (texts.isEmpty() && row.text(RECOMMENDATION).isEmpty()) {
+      return row.reject("It has no action.");
+    }
+    String number = cells.limited(ACTION_NUMBER, row.line(ACTION_NUMBER), MAX_NUMBER);
+    Optional<List<String>> themes = themes(cells);
+    PastItem.Progress progress =
+        texts.isEmpty()
+            ? PastItem.Progress.NONE
+            : ActionProgressParser.parse(cells, options.contains(HistoryTarget.BY_COLOUR));
+    if (texts.isEmpty()) {
+      Stream.of(
+              HistoryColumns.AGENCY,
+              HistoryColumns.DUE,
+              HistoryColumns.STATUS,
+              HistoryColumns.DONE,
+              HistoryColumns.EFFECT,
+              HistoryColumns.CHECKED)
+          .forEach(column -> cells.keep(column, row.line(column)));
+    }
+    String notes = cells.notes("");
+    if (row.isRejected()) {
+      return Optional.empty();
+    }
+    Set<String> changes = new TreeSet<>();
+    String parent =
+        saveRecommendation(cells, recommendation, themes, texts.isEmpty() ? notes : "", changes);
+    for (String text : texts) {
+      Identity identity =
+          new Identity(
+              Kind.ACTION,
+              texts.size() > 1 ? "" : number,
+              parent,
+              text,
+              progress.agency(),
+              cells.source());
+      PastItem old = merger.find(review, identity);
+      PastItem action =
+          new PastItem(
+              old.id(),
+              Kind.ACTION,
+              cells.orStored(ACTION_NUMBER, () -> number, old.number()),
+              parent.isEmpty() ? old.parent() : parent,
+              text,
+              themes.orElse(old.themes()),
+              false,
+              ActionProgressParser.merge(row, progress, old.progress()),
+              cells.notes(old.notes()),
+              cells.source());
+      if (merger
+          .repeated(review, identity)
+          .noneMatch(earlier -> PastItemMerger.saySame(earlier, action))) {
+        save(row, review, old, action).ifPresent(changes::add);
+      }
+    }
+    return change(
+        row,
+        review,
+        changes.stream().findFirst(),
+        List.of(
+            ImportRow.excerpt(recommendation.text()),
+            String.join("\n", texts),
+            names.agency(progress.agency()),
+            progress.due().map(LondonTime::format).orElse(""),
+            texts.isEmpty() ? "" : progress.status().label(),
+            progress.effect().map(ActionPlanEvent.ImpactChecked.Result::label).orElse("")));
+  }
+
+  private List<String> actionTexts(HistoryCells cells) {
+    String text = cells.limited(ACTION, cells.row().text(ACTION), MAX_TEXT);
+    return (options.contains(HistoryTarget.SPLIT_LINES)
+            ? text.lines().map(line -> BULLET.matcher(line.strip()).replaceFirst(""))
+            : Stream.of(text))
+        .filter(action -> !action.isBlank())
+        .toList();
+  }
+
+  /** Returns the recommendation that the row gives, refers to by number, or continues. */
+  private Recommendation recommendation(HistoryCells cells, String review) {
+    ImportRow row = cells.row();
+    String text = cells.limited(RECOMMENDATION, row.text(RECOMMENDATION), MAX_TEXT);
+    String number =
+        cells.limited(RECOMMENDATION_NUMBER, row.line(RECOMMENDATION_NUMBER), MAX_NUMBER);
+    if (text.isEmpty() && !number.isEmpty()) {
+      Optional<PastItem> numbered =
+          merger.review(review).items(Kind.RECOMMENDATION).stream()
+              .filter(item -> PastItemMerger.hasNumber(item, number))
+              .findFirst();
+      if (numbered.isEmpty()) {
+        cells.keep(RECOMMENDATION_NUMBER, number);
+        row.guess(
+            RECOMMENDATION_NUMBER,
+            "The review has no recommendation with this number, so the action answers none.");
+      }
+      above =
+          new Recommendation(
+              review,
+              numbered.map(PastItem::number).orElse(""),
+              numbered.map(PastItem::text).orElse(""));
+    } else if (!text.isEmpty() || !above.review().equals(review)) {
+      above = new Recommendation(review, number, text);
+    } else if (!above.text().isEmpty()) {
+      row.guess(RECOMMENDATION, "No recommendation is given, so it answers the one above.");
+    }
+    return above;
+  }
+
+  /** Saves a recommendation where the file first gives it, and returns its id; empty for none. */
+  private String saveRecommendation(
+      HistoryCells cells,
+      Recommendation given,
+      Optional<List<String>> themes,
+      String notes,
+      Set<String> changes) {
+    if (given.text().isEmpty()) {
+      return "";
+    }
+    Identity identity =
+        new Identity(Kind.RECOMMENDATION, given.number(), "", given.text(), "", cells.source());
+    Optional<PastItem> repeated = merger.repeated(given.review(), identity).findFirst();
+    if (repeated.isPresent()) {
+      return repeated.get().id();
+    }
+    PastItem old = merger.find(given.review(), identity);
+    PastItem item =
+        new PastItem(
+            old.id(),
+            Kind.RECOMMENDATION,
+            given.number().isEmpty() ? old.number() : given.number(),
+            "",
+            given.text(),
+            themes.filter(ids -> !ids.isEmpty()).orElse(old.themes()),
+            false,
+            PastItem.Progress.NONE,
+            notes.isEmpty() ? old.notes() : notes,
+            cells.source());
+    save(cells.row(), given.review(), old, item).ifPresent(changes::add);
+    return item.id();
+  }
+
+  /** Saves an item, and returns whether it is new or a correction; empty if nothing changes. */
+  private Optional<String> save(ImportRow row, String review, PastItem old, PastItem item) {
+    if (!merger.put(review, item)) {
+      return Optional.empty();
+    }
+    if (!old.text().isEmpty() && !old.text().equals(item.text())) {
+      row.note("It replaces the wording " + ImportRow.quote(old.text()) + ".");
+    }
+    return Optional.of(old.text().isEmpty() ? HistoryChange.NEW : HistoryChange.CORRECTED);
+  }
+
+  private Optional<HistoryChange> change(
+      ImportRow row, String review, Optional<String> change, List<String> shown) {
+    if (change.isEmpty()) {
+      return row.reject(HistoryChange.UNCHANGED);
+    }
+    PastReview after = merger.review(review);
+    return Optional.of(
+        new HistoryChange(
+            after,
+            Stream.concat(Stream.of(change.get(), after.reference()), shown.stream()).toList()));
+  }
+}

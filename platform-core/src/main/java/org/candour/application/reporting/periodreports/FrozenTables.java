@@ -1,0 +1,191 @@
+package org.candour.application.reporting.periodreports;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.common.journal.Redactor;
+import org.candour.application.records.copies.ReportQuotations;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent.ReportFiguresFrozen;
+
+/** Converts a report's tables to and from the answers that freeze them, and compares two sets. */
+final class FrozenTables {
+
+  private static final String SEPARATOR = " | ";
+  private static final String LINE_BREAK = " ¶ ";
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("⟦(\\d+)⟧");
+
+  private final Function<String, Set<String>> heldBy;
+  private final Map<Value, Integer> quotations = new HashMap<>();
+
+  private FrozenTables(Function<String, Set<String>> heldBy) {
+    this.heldBy = heldBy;
+  }
+
+  /**
+   * Returns the answers that freeze the tables. Text that a list quotes is stored apart from them,
+   * so that it can be erased with its original.
+   *
+   * @param heldBy the texts that a case, matter or past review holds, by its id
+   */
+  static Map<String, Value> write(List<ReportTable> tables, Function<String, Set<String>> heldBy) {
+    FrozenTables writer = new FrozenTables(heldBy);
+    Value rows = new Value.Rows(tables.stream().map(writer::toRow).toList());
+    Map<String, Value> answers = new HashMap<>(Map.of(ReportFiguresFrozen.TABLES, rows));
+    writer.quotations.forEach(
+        (quotation, number) -> answers.put(ReportFiguresFrozen.QUOTATION + number, quotation));
+    return answers;
+  }
+
+  private Map<String, Value> toRow(ReportTable table) {
+    String content =
+        Stream.concat(
+                Stream.of(table.columns().stream().map(FrozenTables::encode)),
+                table.lines().stream().map(line -> cells(table, line)))
+            .map(cells -> cells.collect(Collectors.joining(SEPARATOR)))
+            .collect(Collectors.joining("\n"));
+    return Map.of(
+        "table", new Value.Text(table.id()),
+        "section", new Value.Text(table.section()),
+        "kind", new Value.Text(table.kind().name()),
+        "title", new Value.Text(table.title()),
+        "content", new Value.Text(content),
+        "note", new Value.Text(table.note()));
+  }
+
+  /** A line of a list is about one record. */
+  private Stream<String> cells(ReportTable table, ReportTable.Line line) {
+    if (table.kind() != ReportTable.Kind.LIST || line.sources().isEmpty()) {
+      return line.cells().stream().map(FrozenTables::encode);
+    }
+    String source = line.sources().get(0).review().subject();
+    return line.cells().stream().map(cell -> withPlaceholders(cell, source));
+  }
+
+  private String withPlaceholders(String cell, String source) {
+    Optional<String> longest =
+        heldBy.apply(source).stream()
+            .filter(cell::contains)
+            .max(Comparator.comparingInt(String::length));
+    if (longest.isEmpty()) {
+      return encode(cell);
+    }
+    String text = longest.get();
+    int number =
+        quotations.computeIfAbsent(
+            ReportQuotations.answer(source, text), added -> quotations.size() + 1);
+    int start = cell.indexOf(text);
+    return withPlaceholders(cell.substring(0, start), source)
+        + "⟦%s⟧".formatted(number)
+        + withPlaceholders(cell.substring(start + text.length()), source);
+  }
+
+  private static String withQuotations(String content, Map<String, Value> answers) {
+    return PLACEHOLDER
+        .matcher(content)
+        .replaceAll(
+            placeholder ->
+                Matcher.quoteReplacement(
+                    Optional.ofNullable(
+                            answers.get(ReportFiguresFrozen.QUOTATION + placeholder.group(1)))
+                        .flatMap(ReportQuotations::text)
+                        .map(FrozenTables::encode)
+                        .orElse(Redactor.MARKER)));
+  }
+
+  private static String encode(String cell) {
+    return cell.replace('⟦', '[').replace('|', '¦').replace('¶', '⁋').replaceAll("\\R", LINE_BREAK);
+  }
+
+  /** Returns the tables of an entry, or none if they have been erased. */
+  static List<ReportTable> read(JournalEntry entry) {
+    return read(entry.what().answers());
+  }
+
+  private static List<ReportTable> read(Map<String, Value> answers) {
+    Value stored = answers.get(ReportFiguresFrozen.TABLES);
+    if (stored == null || !(stored.open() instanceof Value.Rows tables)) {
+      return List.of();
+    }
+    List<ReportTable> all = new ArrayList<>();
+    for (Map<String, Value> parts : tables.rows()) {
+      UnaryOperator<String> part = key -> parts.getOrDefault(key, new Value.Text("")).words();
+      List<List<String>> lines =
+          withQuotations(part.apply("content"), answers)
+              .lines()
+              .map(
+                  line ->
+                      Arrays.stream(line.split(Pattern.quote(SEPARATOR), -1))
+                          .map(cell -> cell.replace(LINE_BREAK, "\n"))
+                          .toList())
+              .toList();
+      all.add(
+          new ReportTable(
+              part.apply("table"),
+              part.apply("section"),
+              ReportTable.Kind.valueOf(part.apply("kind")),
+              part.apply("title"),
+              lines.isEmpty() ? List.of() : lines.get(0),
+              lines.stream().skip(1).map(cells -> new ReportTable.Line(cells, List.of())).toList(),
+              part.apply("note")));
+    }
+    return all;
+  }
+
+  /**
+   * Describes how the records now differ from the frozen tables.
+   *
+   * @param detailed whether to give the numbers, whose difference may be one case
+   */
+  static List<String> differences(
+      List<ReportTable> frozen, List<ReportTable> current, boolean detailed) {
+    List<String> found = new ArrayList<>();
+    for (ReportTable now : read(write(current, source -> Set.of()))) {
+      frozen.stream()
+          .filter(before -> before.id().equals(now.id()) && !before.rows().equals(now.rows()))
+          .forEach(before -> found.add(now.title() + ": " + describe(before, now, detailed)));
+    }
+    return found;
+  }
+
+  private static String describe(ReportTable before, ReportTable now, boolean detailed) {
+    if (!detailed || now.kind() == ReportTable.Kind.LIST) {
+      return "the records have changed.";
+    }
+    Map<String, String> earlier = figures(before);
+    Map<String, String> later = figures(now);
+    return Stream.concat(earlier.keySet().stream(), later.keySet().stream())
+        .distinct()
+        .filter(label -> !Objects.equals(earlier.get(label), later.get(label)))
+        .map(
+            label ->
+                "“"
+                    + label
+                    + "” was "
+                    + earlier.getOrDefault(label, "not shown")
+                    + " and is now "
+                    + later.getOrDefault(label, "not shown"))
+        .collect(Collectors.joining("; ", "", "."));
+  }
+
+  private static Map<String, String> figures(ReportTable table) {
+    Map<String, String> figures = new LinkedHashMap<>();
+    table.rows().forEach(cells -> figures.put(cells.get(0), cells.get(cells.size() - 1)));
+    return figures;
+  }
+}

@@ -1,0 +1,297 @@
+package org.candour.application.reporting.periodreports;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PeriodReportCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.application.reviews.reports.ReportText;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.reports.PeriodReportStatus;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Drafts, edits and sends the reports on a year or quarter. A report is started by opening its
+ * matter, and is approved and published as that matter's document.
+ */
+public record PeriodReportService(CommandRunner runner, QueryRunner queries, CaseService cases) {
+
+  /** The periods that are listed even if their report has not been started. */
+  private static final int LISTED_PERIODS = 3;
+
+  /** One report in the list of reports. */
+  public record Summary(
+      ReviewType type,
+      ReportPeriod period,
+      Optional<String> reference,
+      PeriodReportView.State state) {}
+
+  /**
+   * A person who can be asked to write a section.
+   *
+   * @param suggested whether they hold the role that usually writes it
+   */
+  public record Author(PersonId person, String name, boolean suggested) {}
+
+  /** Returns the reports that the user has a part in: the largest type first, then latest first. */
+  public List<Summary> list(TenantUser user) {
+    return queries.read(user, PeriodReportService::list).orElse(List.of());
+  }
+
+  private static List<Summary> list(RequestContext request) {
+    LocalDate today = LondonTime.dayOf(request.now());
+    return request.caller().framework().matterTypes().stream()
+        .filter(type -> PeriodReportTemplate.of(type).isPresent())
+        .sorted(
+            Comparator.comparing(
+                type -> PeriodReportTemplate.of(type).orElseThrow(),
+                Comparator.comparingInt(PeriodReportTemplate::months)
+                    .thenComparingInt(report -> report.sections().size())
+                    .reversed()))
+        .flatMap(
+            type ->
+                LocatedReport.all(
+                    request,
+                    type.id(),
+                    template ->
+                        Stream.iterate(template.periodContaining(today), ReportPeriod::previous)
+                            .limit(LISTED_PERIODS))
+                    .stream())
+        .map(
+            report ->
+                new Summary(
+                    report.type(),
+                    report.period(),
+                    report.matter().map(matter -> matter.row().reference()),
+                    report.state()))
+        .toList();
+  }
+
+  /** Finds the report that a matter produces, if the user has access to it. */
+  public Optional<ReportKey> keyOf(TenantUser user, String reference) {
+    return queries.find(
+        user,
+        ReadKind.CASE,
+        request ->
+            request
+                .open(reference)
+                .flatMap(
+                    opened ->
+                        PeriodReportStatus.of(opened.assessment(), opened.journal().entries()))
+                .map(status -> new ReportKey(status.matter().type().id(), status.period().id())));
+  }
+
+  /** Returns a report, with exact numbers where the user may see them and it is still a draft. */
+  public Optional<PeriodReportView> view(TenantUser user, ReportKey key) {
+    return read(
+        user, key, report -> new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.READER));
+  }
+
+  /** Returns a report with its tables as the records now stand, even if it is frozen. */
+  public Optional<PeriodReportView> withSources(TenantUser user, ReportKey key) {
+    return read(
+        user,
+        key,
+        report -> {
+          PeriodReportViewBuilder builder = new PeriodReportViewBuilder(report);
+          return builder.live(builder.draft(Viewpoint.Purpose.READER));
+        });
+  }
+
+  /** Returns a report for Word or PDF. Small numbers are always withheld from it. */
+  public Optional<GeneratedPaper> paper(TenantUser user, ReportKey key) {
+    return read(
+        user,
+        key,
+        report -> {
+          PeriodReportView view =
+              new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.PREVIEW);
+          boolean approved =
+              view.state() == PeriodReportView.State.APPROVED
+                  || view.state() == PeriodReportView.State.PUBLISHED;
+          return PeriodReportPaper.of(view, LetterheadService.printed(report.request()), !approved);
+        });
+  }
+
+  /** Returns who can be asked to write a section; no one if the user cannot ask. */
+  public List<Author> authors(TenantUser user, ReportKey key, String section) {
+    return queries
+        .find(
+            user,
+            ReadKind.CASE,
+            request ->
+                LocatedReport.find(request, key)
+                    .filter(LocatedReport::canEdit)
+                    .map(report -> authors(report, section)))
+        .orElse(List.of());
+  }
+
+  private static List<Author> authors(LocatedReport report, String section) {
+    PartnershipData data = report.request().data();
+    LocalDate today = LondonTime.dayOf(report.request().now());
+    Optional<Owner> usual =
+        report.template().section(section).flatMap(PeriodReportTemplate.Section::author);
+    return data.appointments().all().stream()
+        .map(Appointment::person)
+        .distinct()
+        .filter(person -> !data.appointments().heldBy(person, today).isEmpty())
+        .map(
+            person ->
+                new Author(
+                    person,
+                    data.names().getOrDefault(person.value(), person.value()),
+                    usual.filter(owner -> report.holds(person, owner)).isPresent()))
+        .filter(
+            author ->
+                !report.isForScrutineer(section)
+                    || Authority.at(report.request().now(), data.history(), data.appointments())
+                        .isScrutineer(author.person()))
+        .sorted(Comparator.comparing(Author::name))
+        .toList();
+  }
+
+  private <T> Optional<T> read(TenantUser user, ReportKey key, Function<LocatedReport, T> result) {
+    return queries.find(
+        user,
+        ReadKind.COMPARISON,
+        request ->
+            LocatedReport.find(request, key)
+                .map(
+                    report -> {
+                      request.accessLog().logComparison(request.caller());
+                      report
+                          .matter()
+                          .ifPresent(
+                              matter ->
+                                  request
+                                      .accessLog()
+                                      .logPaper(
+                                          request.caller(),
+                                          report.type().name(),
+                                          false,
+                                          matter.row().id()));
+                      return result.apply(report);
+                    }));
+  }
+
+  /** Saving a section that a colleague has saved in the meantime gives {@link Outcome.Changed}. */
+  public Outcome<PeriodReportView> execute(
+      TenantUser user, ReportKey key, PeriodReportCommand command, CommandOptions options) {
+    Optional<String> reference =
+        queries.find(
+            user,
+            ReadKind.ENTRY,
+            request ->
+                LocatedReport.find(request, key)
+                    .flatMap(LocatedReport::matter)
+                    .map(matter -> matter.row().reference()));
+    return runner.write(
+        user,
+        command,
+        options,
+        reference,
+        context -> {
+          LocatedReport report = require(context.request(), key);
+          LocatedReport.Matter matter = started(report);
+          eventFor(report, matter.status(), command)
+              .ifPresent(
+                  event ->
+                      new CaseCommandHandler(context)
+                          .append(matter.row(), matter.loaded().journal(), List.of(event)));
+          return new CommandRunner.Written<>(
+              new PeriodReportViewBuilder(require(context.request(), key))
+                  .view(Viewpoint.Purpose.READER),
+              matter.row().reference());
+        },
+        where -> current(user, key));
+  }
+
+  private static Optional<JournalEvent> eventFor(
+      LocatedReport report, PeriodReportStatus status, PeriodReportCommand command) {
+    String review = status.matter().review();
+    if (command instanceof PeriodReportCommand.RequestSection request) {
+      return Optional.of(
+          new ReportEvent.ReportSectionRequested(
+              review, request.section(), request.author(), request.due()));
+    }
+    PeriodReportCommand.WriteSection write = (PeriodReportCommand.WriteSection) command;
+    String text = ReportText.normalise(write.text());
+    if (report.canWrite(write.section())) {
+      if (!text.isEmpty()
+          && text.equals(status.text(write.section()))
+          && status.outstanding(write.section()).isEmpty()) {
+        return Optional.empty();
+      }
+      if (status.revision(write.section()) != write.revision()) {
+        throw new RollbackException(
+            new Outcome.Changed<>(
+                new PeriodReportViewBuilder(report).view(Viewpoint.Purpose.READER)));
+      }
+    }
+    return Optional.of(
+        new ReportEvent.ReportSectionSaved(
+            review,
+            write.section(),
+            text.isEmpty()
+                ? Map.of()
+                : Map.of(ReportEvent.ReportSectionSaved.TEXT, new Value.Text(text))));
+  }
+
+  private static LocatedReport require(RequestContext request, ReportKey key) {
+    return LocatedReport.find(request, key)
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("report")));
+  }
+
+  private static LocatedReport.Matter started(LocatedReport report) {
+    return report
+        .matter()
+        .orElseThrow(
+            () ->
+                new RollbackException(new Outcome.Refused<>(List.of(ReportDispatch.NOT_STARTED))));
+  }
+
+  private Outcome<PeriodReportView> current(TenantUser user, ReportKey key) {
+    return view(user, key)
+        .<Outcome<PeriodReportView>>map(Outcome.Done::new)
+        .orElseGet(() -> new Outcome.NotFound<>("report"));
+  }
+
+  /** Attaches the report as the next version of its document, and sends that for approval. */
+  public Outcome<PeriodReportView> send(
+      TenantUser user, ReportKey key, AttachmentService attachments, CommandOptions options) {
+    Optional<ReportDispatch> dispatch = read(user, key, ReportDispatch::of);
+    if (dispatch.isEmpty()) {
+      return new Outcome.NotFound<>("report");
+    }
+    List<Reason> refusal = dispatch.get().send(user, attachments, cases, options);
+    return refusal.isEmpty() ? current(user, key) : new Outcome.Refused<>(refusal);
+  }
+}

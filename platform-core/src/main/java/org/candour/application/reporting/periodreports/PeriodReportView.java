@@ -1,0 +1,116 @@
+package org.candour.application.reporting.periodreports;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.ReportPeriod;
+
+/**
+ * A report on a period, as one reader may see it.
+ *
+ * @param reference that of its matter; empty until it is started
+ * @param asAt the day at whose end the figures stand
+ * @param frozenOn when the figures were frozen, while it is with its approvers or approved
+ * @param whole whether the reader sees every section, rather than only those that they write
+ * @param gaps what cannot yet be evidenced
+ * @param differences how the records have come to differ from the frozen figures
+ */
+public record PeriodReportView(
+    Caller caller,
+    ReviewType type,
+    ReportPeriod period,
+    Optional<String> reference,
+    State state,
+    LocalDate asAt,
+    Optional<LocalDate> frozenOn,
+    boolean whole,
+    boolean canEdit,
+    List<Section> sections,
+    List<Gap> gaps,
+    List<String> differences) {
+
+  /** How far a report has come. */
+  public enum State {
+    NOT_STARTED("Not started"),
+    DRAFT("Draft"),
+    AWAITING_APPROVAL("Awaiting approval"),
+    APPROVED("Approved"),
+    PUBLISHED("Published");
+
+    private final String label;
+
+    State(String label) {
+      this.label = label;
+    }
+
+    public String label() {
+      return label;
+    }
+  }
+
+  /**
+   * One section.
+   *
+   * @param revision the sequence number of its latest edit, or 0
+   * @param request the request for it that is outstanding
+   */
+  public record Section(
+      PeriodReportTemplate.Section template,
+      int number,
+      String text,
+      long revision,
+      Optional<String> writtenBy,
+      Optional<Request> request,
+      boolean canWrite,
+      List<ReportTable> tables) {
+
+    public String id() {
+      return template.id();
+    }
+
+    public String heading() {
+      return number + ". " + template.name();
+    }
+
+    /** Returns the line that names its writer, if the policy says whose section it is. */
+    public Optional<String> byline() {
+      return writtenBy
+          .filter(name -> template.author().isPresent() && !text.isEmpty())
+          .map(name -> "Written by " + name + ".");
+    }
+
+    public boolean isMissing() {
+      return !template.optional() && text.isEmpty();
+    }
+  }
+
+  /** A request to write a section. */
+  public record Request(PersonId author, String name, LocalDate due) {}
+
+  /** Something that a section cannot yet show or say. */
+  public record Gap(String section, String text) {}
+
+  public String title() {
+    return type.name() + ", " + period.label();
+  }
+
+  public Optional<Section> section(String id) {
+    return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  public Optional<ReportTable> table(String id) {
+    return sections.stream()
+        .flatMap(section -> section.tables().stream())
+        .filter(table -> table.id().equals(id))
+        .findFirst();
+  }
+
+  /** Whether the caller can ask others to write sections. */
+  public boolean canRequest() {
+    return canEdit && reference.isPresent();
+  }
+}

@@ -1,0 +1,136 @@
+package org.candour.application.reporting.periodreports;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.application.reporting.summary.ReviewSummaryQuery;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.reports.PeriodReportStatus;
+
+/** Builds the caller's view of a report on a period. */
+final class PeriodReportViewBuilder {
+
+  private final LocatedReport report;
+  private final RequestContext request;
+  private final ReviewSummaries summaries;
+
+  PeriodReportViewBuilder(LocatedReport report) {
+    this.report = report;
+    request = report.request();
+    summaries = new ReviewSummaryQuery(request).read();
+  }
+
+  DraftedTables draft(Viewpoint.Purpose purpose) {
+    return DraftedTables.of(
+        request, report.sections(), report.period(), new Viewpoint(summaries, purpose));
+  }
+
+  /**
+   * Returns the report with its frozen tables if it has any, and otherwise as the records stand.
+   */
+  PeriodReportView view(Viewpoint.Purpose purpose) {
+    Optional<JournalEntry> frozen = report.status().flatMap(PeriodReportStatus::frozen);
+    if (frozen.isEmpty()) {
+      return live(draft(purpose));
+    }
+    List<ReportTable> tables = FrozenTables.read(frozen.get());
+    return view(
+        tables,
+        List.of(),
+        Optional.of(LondonTime.dayOf(frozen.get().metadata().recorded())),
+        differences(tables));
+  }
+
+  PeriodReportView live(DraftedTables drafted) {
+    return view(drafted.tables(), drafted.gaps(), Optional.empty(), List.of());
+  }
+
+  /** A reader with a conflict of interest is told of none, since a change might be in that case. */
+  private List<String> differences(List<ReportTable> frozen) {
+    if (summaries.counted().size() < summaries.includingConflicts().size()) {
+      return List.of();
+    }
+    DraftedTables now = draft(Viewpoint.Purpose.RELEASE);
+    return FrozenTables.differences(
+        frozen,
+        now.tables().stream().filter(table -> !now.incomplete().contains(table.id())).toList(),
+        summaries.mayOpenAll(summaries.counted()));
+  }
+
+  private PeriodReportView view(
+      List<ReportTable> tables,
+      List<PeriodReportView.Gap> recordGaps,
+      Optional<LocalDate> frozenOn,
+      List<String> differences) {
+    boolean canEdit = report.canEdit();
+    List<PeriodReportView.Section> sections = new ArrayList<>();
+    List<PeriodReportView.Gap> gaps = new ArrayList<>();
+    for (PeriodReportTemplate.Section template : report.sections()) {
+      PeriodReportView.Section section = section(template, tables);
+      sections.add(section);
+      if (frozenOn.isEmpty() && (section.isMissing() || section.request().isPresent())) {
+        gaps.add(
+            new PeriodReportView.Gap(
+                template.id(),
+                section
+                    .request()
+                    .map(
+                        asked ->
+                            "Waiting for "
+                                + asked.name()
+                                + ", due "
+                                + LondonTime.format(asked.due())
+                                + ".")
+                    .orElse("No text has been written.")));
+      }
+      recordGaps.stream().filter(gap -> gap.section().equals(template.id())).forEach(gaps::add);
+    }
+    LocalDate day = frozenOn.orElse(summaries.day());
+    return new PeriodReportView(
+        request.caller(),
+        report.type(),
+        report.period(),
+        report.matter().map(matter -> matter.row().reference()),
+        report.state(),
+        day.isAfter(report.period().last()) ? report.period().last() : day,
+        frozenOn,
+        report.isWhole(),
+        canEdit,
+        sections,
+        gaps,
+        differences);
+  }
+
+  private PeriodReportView.Section section(
+      PeriodReportTemplate.Section template, List<ReportTable> tables) {
+    Optional<PeriodReportStatus> status = report.status();
+    String id = template.id();
+    return new PeriodReportView.Section(
+        template,
+        report.template().sections().indexOf(template) + 1,
+        status.map(started -> started.text(id)).orElse(""),
+        status.map(started -> started.revision(id)).orElse(0L),
+        status
+            .map(started -> started.edits().get(id))
+            .map(entry -> name(entry.metadata().by().person())),
+        status
+            .flatMap(started -> started.outstanding(id))
+            .map(
+                asked ->
+                    new PeriodReportView.Request(
+                        asked.author(), name(asked.author()), asked.due())),
+        status.isPresent() && report.canWrite(id),
+        tables.stream().filter(table -> table.section().equals(id)).toList());
+  }
+
+  private String name(PersonId person) {
+    return request.data().names().getOrDefault(person.value(), person.value());
+  }
+}

@@ -1,0 +1,143 @@
+package org.candour.application.reporting.summary;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.domain.pathway.DecisionOption;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.RecommendationSummary;
+import org.candour.engine.summary.ReviewSummary;
+
+/** Summarises imported reviews in the same terms as live ones. */
+public record PastReviewSummariser(PartnershipData data) {
+  /** Earlier bank holidays are not known, so working days cannot be counted. */
+  private static final int FIRST_YEAR_MEASURED = 2012;
+
+  public ReviewSummary summarise(PastReview review) {
+    PastReview.Dates dates = review.dates();
+    Optional<ReviewType> type = type(review.type());
+    return new ReviewSummary(
+        review.id(),
+        review.reference(),
+        "",
+        ReviewSummary.Kind.IMPORTED,
+        review.type(),
+        type.map(ReviewType::name).orElse(review.type()),
+        type.map(ReviewType::concept).orElse(""),
+        dates.received(),
+        decision(review, type),
+        dates
+            .reported()
+            .or(dates::decided)
+            .filter(
+                met -> !dates.approximate() && dates.received().getYear() >= FIRST_YEAR_MEASURED)
+            .flatMap(
+                met ->
+                    type.flatMap(
+                        known ->
+                            FirstLimit.of(
+                                known, dates.received(), Optional.of(met), data.calendar()))),
+        dates.signedOff(),
+        dates.published(),
+        Optional.of(dates.end()),
+        Optional.empty(),
+        review.items(PastItem.Kind.RECOMMENDATION).stream()
+            .map(item -> new RecommendationSummary(item.id(), dates.learned(), Optional.empty()))
+            .toList(),
+        review.items(PastItem.Kind.ACTION).stream().map(item -> action(review, item)).toList());
+  }
+
+  /** Returns a review type from the latest version of the policy that has it. */
+  public Optional<ReviewType> type(String id) {
+    return data.history().versions().stream()
+        .flatMap(framework -> Stream.ofNullable(framework.reviews().get(id)))
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Returns the outcomes that a past review of a type can have. */
+  public static List<DecisionOption> outcomes(ReviewType type) {
+    return ReviewOutcome.mainDecisions(type).stream()
+        .flatMap(decision -> decision.options().stream())
+        .toList();
+  }
+
+  private static Optional<ReviewSummary.Decision> decision(
+      PastReview review, Optional<ReviewType> type) {
+    Optional<LocalDate> day = review.dates().decided();
+    return type.stream()
+        .flatMap(known -> outcomes(known).stream())
+        .filter(option -> option.id().equals(review.outcome()))
+        .findFirst()
+        .map(
+            option ->
+                new ReviewSummary.Decision(
+                    option.id(), option.label(), Set.copyOf(option.concepts()), day))
+        .or(() -> day.map(known -> new ReviewSummary.Decision("", "Not recorded", Set.of(), day)));
+  }
+
+  /** An action that ended without a date counts as ended on its due date, or else when agreed. */
+  private static ActionSummary action(PastReview review, PastItem item) {
+    PastItem.Progress progress = item.progress();
+    LocalDate agreed = min(review.dates().learned(), progress.done().orElse(LocalDate.MAX));
+    ActionSummary last =
+        version(item, progress.status(), Optional.empty(), agreed, Optional.empty());
+    if (last.isDone() || last.status() == ActionSummary.Status.CLOSED) {
+      LocalDate ended = progress.done().or(progress::due).orElse(agreed);
+      ActionSummary open =
+          version(
+              item, ActionSummary.Status.IN_PROGRESS, Optional.empty(), agreed, Optional.empty());
+      last =
+          version(
+              item,
+              progress.status(),
+              Optional.empty(),
+              max(agreed, progress.done().orElse(min(ended, review.imported()))),
+              Optional.of(open));
+    }
+    if (progress.effect().isEmpty()) {
+      return last;
+    }
+    LocalDate checked = max(last.since(), progress.checked().orElse(last.since()));
+    return version(
+        item,
+        progress.status(),
+        progress.effect().map(result -> new ActionSummary.Effect(result, checked)),
+        checked,
+        Optional.of(last));
+  }
+
+  private static ActionSummary version(
+      PastItem item,
+      ActionSummary.Status status,
+      Optional<ActionSummary.Effect> effect,
+      LocalDate since,
+      Optional<ActionSummary> earlier) {
+    return new ActionSummary(
+        item.id(),
+        true,
+        Optional.of(item.parent()).filter(parent -> !parent.isEmpty()),
+        item.progress().agency(),
+        item.progress().due(),
+        status,
+        item.progress().done().filter(day -> status == ActionSummary.Status.REPORTED_DONE),
+        effect,
+        since,
+        earlier);
+  }
+
+  private static LocalDate min(LocalDate a, LocalDate b) {
+    return a.isBefore(b) ? a : b;
+  }
+
+  private static LocalDate max(LocalDate a, LocalDate b) {
+    return a.isAfter(b) ? a : b;
+  }
+}

@@ -1,0 +1,95 @@
+package org.candour.application.reporting.summary;
+
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import org.candour.engine.summary.ReviewSummary;
+
+/**
+ * Every review and matter of a partnership as at one day, for one reader.
+ *
+ * <p>The rows include those that the reader may not open, so that totals are whole. Show a row, or
+ * a small number, only where {@link #maySee} allows it, and its text only where {@link #mayOpen}
+ * does.
+ */
+public final class ReviewSummaries {
+  private final LocalDate day;
+  private final List<ReviewSummary> rows;
+  private final Function<ReviewSummary, Access> access;
+
+  /** What a reader may know of a row. */
+  public enum Access {
+    /** They read the review in full. */
+    OPEN,
+    /** They oversee reviews, so they see its dates and outcome, but none of its text. */
+    WITHOUT_TEXT,
+    /** It is in their totals, but they may not see it alone. */
+    COUNTED,
+    /** They have a conflict of interest in its case, so it is in none of their totals. */
+    CONFLICT
+  }
+
+  /** Takes the rows back to the end of the day, and orders them by the date received. */
+  public ReviewSummaries(
+      LocalDate day, List<ReviewSummary> rows, Function<ReviewSummary, Access> access) {
+    this.day = day;
+    this.rows =
+        rows.stream()
+            .flatMap(row -> row.asAt(day).stream())
+            .sorted(
+                Comparator.comparing(ReviewSummary::received)
+                    .thenComparing(ReviewSummary::reference)
+                    .thenComparing(ReviewSummary::review))
+            .toList();
+    this.access = access;
+  }
+
+  public LocalDate day() {
+    return day;
+  }
+
+  /** Returns the same as at the end of an earlier day. Access stays as it is today. */
+  public ReviewSummaries asAt(LocalDate earlier) {
+    return earlier.isBefore(day) ? new ReviewSummaries(earlier, rows, access) : this;
+  }
+
+  /** Returns the live and imported reviews, except those closed by a conflict of interest. */
+  public List<ReviewSummary> reviews() {
+    return counted().stream().filter(row -> row.kind() != ReviewSummary.Kind.MATTER).toList();
+  }
+
+  /** Returns the reviews and matters, except those closed by a conflict of interest. */
+  public List<ReviewSummary> counted() {
+    return rows.stream().filter(row -> access(row) != Access.CONFLICT).toList();
+  }
+
+  /** Returns every review and matter, for figures that must be the same whoever asks. */
+  public List<ReviewSummary> includingConflicts() {
+    return rows;
+  }
+
+  public Access access(ReviewSummary row) {
+    return access.apply(row);
+  }
+
+  public boolean mayOpen(ReviewSummary row) {
+    return access(row) == Access.OPEN;
+  }
+
+  /** Returns whether the reader may see the row alone, and so exact numbers of such rows. */
+  public boolean maySee(ReviewSummary row) {
+    return mayOpen(row) || access(row) == Access.WITHOUT_TEXT;
+  }
+
+  /** Returns a row for display. An imported reference is free text, which may include a name. */
+  public ReviewSummary forDisplay(ReviewSummary row) {
+    return mayOpen(row) ? row : row.withReference("Past review");
+  }
+
+  /** Returns whether the reader may open all these rows. */
+  public boolean mayOpenAll(Collection<ReviewSummary> some) {
+    return some.stream().allMatch(this::mayOpen);
+  }
+}

@@ -1,0 +1,144 @@
+package org.candour.application.reporting.summary;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.history.HistoryRepository;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.common.store.summary.SummaryRepository;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.progress.ReviewOutcome;
+import org.candour.engine.summary.CaseSummary;
+import org.candour.engine.summary.ReviewSummary;
+
+/**
+ * Reads the summaries of a partnership's reviews for the caller, first rebuilding those of cases
+ * that have changed. It writes nothing to the access log.
+ */
+public record ReviewSummaryQuery(RequestContext request) {
+
+  /** Returns the summaries as they are today. */
+  public ReviewSummaries read() {
+    return read(
+        repository().current(request.partnership()),
+        history().withoutText(request.partnership()),
+        row -> true);
+  }
+
+  /** Returns the summaries of only the reviews and matters received between two days, inclusive. */
+  public ReviewSummaries readReceived(LocalDate first, LocalDate last) {
+    return read(
+        repository().changedSince(request.partnership(), first),
+        history().receivedBetween(request.partnership(), first, last),
+        row -> !row.received().isBefore(first) && !row.received().isAfter(last));
+  }
+
+  private ReviewSummaries read(
+      Map<String, CaseSummary> stored, List<PastReview> imported, Predicate<ReviewSummary> wanted) {
+    Map<String, CaseSummary> cases = new HashMap<>(stored);
+    cases.putAll(
+        new SummaryProjector(request.partnership(), request.tx(), request.data(), request.now())
+            .rebuild("", Integer.MAX_VALUE));
+    List<ReviewSummary> rows = new ArrayList<>();
+    cases.values().forEach(summary -> rows.addAll(summary.reviews()));
+    PastReviewSummariser past = new PastReviewSummariser(request.data());
+    imported.forEach(review -> rows.add(past.summarise(review)));
+    rows.removeIf(wanted.negate());
+    return new ReviewSummaries(LondonTime.dayOf(request.now()), rows, access(cases));
+  }
+
+  private Function<ReviewSummary, ReviewSummaries.Access> access(Map<String, CaseSummary> cases) {
+    AccessScope scope =
+        AccessScope.of(
+            Engine.accessProfile(
+                request.data().history(),
+                request.data().appointments(),
+                request.person(),
+                request.now()));
+    Set<String> conflicts =
+        Set.copyOf(request.tx().parties().casesExcluding(request.partnership(), request.person()));
+    Set<SummaryRepository.ReviewKey> read =
+        scope.everyCase()
+            ? Set.of()
+            : repository().readBy(request.partnership(), scope).stream()
+                .filter(key -> !conflicts.contains(key.caseId()))
+                .filter(
+                    key ->
+                        Optional.ofNullable(cases.get(key.caseId()))
+                            .filter(summary -> hasDeclared(summary) && !isBlinded(summary, key))
+                            .isPresent())
+                .collect(Collectors.toSet());
+    boolean seesHistory = !scope.everyCase() && overseesReviews();
+    return row -> {
+      if (row.imported() && seesHistory) {
+        return ReviewSummaries.Access.WITHOUT_TEXT;
+      }
+      if (conflicts.contains(row.subject())) {
+        return ReviewSummaries.Access.CONFLICT;
+      }
+      return scope.everyCase()
+              || read.contains(new SummaryRepository.ReviewKey(row.subject(), row.review()))
+          ? ReviewSummaries.Access.OPEN
+          : ReviewSummaries.Access.COUNTED;
+    };
+  }
+
+  /** Whether the caller is a chair, audits decisions, or sits on a body that decides reviews. */
+  private boolean overseesReviews() {
+    Caller caller = request.caller();
+    if (caller.role() == PrimaryRole.CHAIR || caller.scrutinises()) {
+      return true;
+    }
+    Owner.ResolutionContext seats =
+        caller.framework().seats(request.data().appointments().at(request.now()), Facts.none());
+    return caller.framework().caseTypes().stream()
+        .flatMap(type -> ReviewOutcome.mainDecisions(type).stream())
+        .map(Step::owner)
+        .filter(Owner.OfBody.class::isInstance)
+        .anyMatch(body -> body.isHeldBy(request.person(), LondonTime.dayOf(request.now()), seats));
+  }
+
+  private boolean hasDeclared(CaseSummary summary) {
+    return summary.reviews().stream().anyMatch(row -> row.kind() == ReviewSummary.Kind.MATTER)
+        || summary
+            .declared()
+            .getOrDefault(request.person().value(), Set.of())
+            .containsAll(request.caller().framework().access().declarations().keySet());
+  }
+
+  private boolean isBlinded(CaseSummary summary, SummaryRepository.ReviewKey key) {
+    if (!summary.blind()) {
+      return false;
+    }
+    LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
+    return Engine.visibleTo(
+            loaded.caseFile(), loaded.assessment(), loaded.assessment(), request.person())
+        .unseen()
+        .stream()
+        .anyMatch(step -> step.review().equals(key.review()));
+  }
+
+  private HistoryRepository history() {
+    return request.tx().repository(HistoryRepository.class);
+  }
+
+  private SummaryRepository repository() {
+    return request.tx().repository(SummaryRepository.class);
+  }
+}

@@ -1,5 +1,0 @@
-/** The report that a review sends to an outside body: drafting, editing and sign-off. */
-@NullMarked
-package org.candour.application.reports;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Application services for data retention: expired records, holds and the erasure of a whole
- * record. Depends on the case and meeting services and the request context.
- */
-@NullMarked
-package org.candour.application.retention;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Application services for returns, an agency's answers to a request in a case: drafting by several
- * people, submission and withdrawal.
- */
-@NullMarked
-package org.candour.application.returns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,164 @@
+package org.candour.application.reviews.actions;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.request.StoredCase;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.actions.ActionAccessScope;
+import org.candour.application.common.store.actions.ActionFilter;
+import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.engine.Engine;
+import org.candour.engine.access.AccessProfile;
+import org.candour.engine.access.CaseVisibilityFilter;
+import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.actions.CaseActions;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Decides which actions a user may see: those in their view of a case and, for a case that they
+ * cannot open, only those that they own.
+ */
+public record ActionAccessPolicy(RequestContext request) {
+
+  /**
+   * The actions of a case that are visible to the user.
+   *
+   * @param whole whether the user can also access the case
+   * @param actions the visible part of the plan; it has no recommendations without case access
+   */
+  public record VisibleActions(CaseRow row, CaseFile caseFile, boolean whole, CaseActions actions) {
+    public ActionPlan plan() {
+      return actions.plan();
+    }
+  }
+
+  /** Returns the visible actions of a case, or empty if there are none for the user. */
+  public Optional<VisibleActions> visibleIn(CaseRow row) {
+    LoadedCase loaded = request.data().cases().load(row, request.now());
+    return visiblePlan(loaded.caseFile(), loaded.assessment()).in(row, loaded.caseFile());
+  }
+
+  /** The same for several cases, read together. The result is by case id. */
+  Map<String, VisibleActions> visibleIn(Collection<String> caseIds) {
+    List<CaseRow> rows = request.tx().cases().byIds(request.partnership(), caseIds);
+    List<StoredCase> cases = request.data().cases().listed(rows);
+    Map<String, VisibleActions> visible = new HashMap<>();
+    for (int i = 0; i < rows.size(); i++) {
+      visibleIn(rows.get(i), cases.get(i)).ifPresent(seen -> visible.put(seen.row().id(), seen));
+    }
+    return visible;
+  }
+
+  /** The business unit sees the whole plan, whatever state the case's steps are in. */
+  private Optional<VisibleActions> visibleIn(CaseRow row, StoredCase listed) {
+    CaseFile caseFile = listed.caseFile();
+    if (request.caller().inBusinessUnit()
+        && !Engine.access(caseFile).excluded().containsKey(request.person())) {
+      return Optional.of(
+          new VisibleActions(row, caseFile, true, CaseActions.in(caseFile, request.now())));
+    }
+    return listed
+        .view(request, VisiblePlan.class, whole -> visiblePlan(caseFile, whole))
+        .in(row, caseFile);
+  }
+
+  /** The part of {@link VisibleActions} that is cached for each reader. */
+  private record VisiblePlan(boolean whole, CaseActions actions) {
+    Optional<VisibleActions> in(CaseRow row, CaseFile caseFile) {
+      return whole || !actions.plan().isEmpty()
+          ? Optional.of(new VisibleActions(row, caseFile, whole, actions))
+          : Optional.empty();
+    }
+  }
+
+  private VisiblePlan visiblePlan(CaseFile caseFile, Assessment assessment) {
+    CaseVisibilityFilter visibility =
+        Engine.visibility(caseFile, assessment, request.accessProfile());
+    boolean whole =
+        Engine.checkAccess(caseFile, assessment, request.accessProfile()).open()
+            && Engine.outstandingDeclarations(caseFile, assessment, request.person()).isEmpty();
+    ActionPlan plan =
+        whole ? visibility.of(assessment).assessment().plan() : visibility.ownActions();
+    return new VisiblePlan(whole, CaseActions.of(assessment, plan));
+  }
+
+  private Authority authority() {
+    return Authority.at(request.now(), request.data().history(), request.data().appointments());
+  }
+
+  /** The same across all cases. The projection finds the candidates; each case's view decides. */
+  public List<ActionItem> list(ActionFilter filter) {
+    return list(filter, this::visibleIn);
+  }
+
+  /** Lists the actions, calling the function with the ids of the cases that have to be checked. */
+  List<ActionItem> list(
+      ActionFilter filter, Function<Collection<String>, Map<String, VisibleActions>> cases) {
+    ActionAccessScope scope = scope();
+    List<ActionItem> candidates =
+        request.tx().repository(ActionRepository.class).list(request.partnership(), scope, filter);
+    if (request.caller().inBusinessUnit()) {
+      return candidates;
+    }
+    Predicate<ActionItem> certain = visibleInAnyCase(scope);
+    Map<String, VisibleActions> checked =
+        cases.apply(
+            candidates.stream()
+                .filter(certain.negate())
+                .map(item -> item.row().caseId())
+                .collect(Collectors.toSet()));
+    return candidates.stream()
+        .filter(
+            certain.or(
+                item ->
+                    Optional.ofNullable(checked.get(item.row().caseId()))
+                        .flatMap(seen -> seen.plan().action(item.row().action()))
+                        .isPresent()))
+        .toList();
+  }
+
+  /** Only a blind step can hide an action from its owner. */
+  private Predicate<ActionItem> visibleInAnyCase(ActionAccessScope scope) {
+    boolean blind =
+        request.data().history().versions().stream()
+            .flatMap(framework -> framework.reviews().values().stream())
+            .anyMatch(type -> !type.blind().isEmpty());
+    return item ->
+        !blind
+            && (scope.answers().contains(item.row().agency())
+                || (scope.agencies().contains(item.row().agency())
+                    && item.row().person().equals(Optional.of(scope.person()))));
+  }
+
+  private ActionAccessScope scope() {
+    Authority authority = authority();
+    ActionOwners owners = new ActionOwners(authority, Set.of());
+    Set<String> agencies =
+        request.caller().agencies().stream()
+            .filter(agency -> authority.represents(request.person(), agency))
+            .collect(Collectors.toSet());
+    AccessProfile profile = request.accessProfile();
+    return new ActionAccessScope(
+        profile.person(),
+        profile.everyCase().isPresent(),
+        profile.parties(),
+        profile.day(),
+        agencies,
+        agencies.stream()
+            .filter(agency -> owners.isDefaultOwner(request.person(), agency))
+            .collect(Collectors.toSet()));
+  }
+}

@@ -1,0 +1,61 @@
+package org.candour.application.reviews.actions;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.document.xlsx.SpreadsheetColumn;
+import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.engine.assessment.ActionStatus.Update;
+
+/** Exports actions as a spreadsheet. */
+public record ActionExport(List<ActionView> actions, LocalDate today)
+    implements SpreadsheetWriter.Content {
+  private static final List<SpreadsheetColumn> COLUMNS =
+      List.of(
+          SpreadsheetColumn.text("Case", 16),
+          SpreadsheetColumn.text("Type of review", 24),
+          SpreadsheetColumn.text("Recommendation", 45),
+          SpreadsheetColumn.text("Action", 9),
+          SpreadsheetColumn.text("Action to be taken", 45),
+          SpreadsheetColumn.text("Owner", 28),
+          SpreadsheetColumn.day("Due date"),
+          SpreadsheetColumn.text("Status", 20),
+          SpreadsheetColumn.text("Overdue", 10),
+          SpreadsheetColumn.text("Progress and impact", 60),
+          SpreadsheetColumn.day("Last updated"),
+          SpreadsheetColumn.text("Evidence", 40),
+          SpreadsheetColumn.text("Measure of success", 40),
+          SpreadsheetColumn.day("Impact check due"),
+          SpreadsheetColumn.text("Impact check", 60));
+
+  @Override
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
+    workbook.sheet("Actions", COLUMNS, this::all);
+  }
+
+  private void all(SpreadsheetWriter.Sheet sheet) throws IOException {
+    for (ActionView actionView : actions) {
+      sheet.row(
+          actionView.reference(),
+          actionView.came().stream().findFirst().orElse(""),
+          actionView.recommendation().orElse(""),
+          actionView.number(),
+          actionView.action().what().words(),
+          actionView.whose(),
+          actionView.action().by(),
+          actionView.action().state().words(),
+          actionView.action().isOverdue(today) ? "Yes" : "No",
+          actionView.latestReport(),
+          actionView
+              .action()
+              .progress()
+              .map(Update::when)
+              .<Object>map(when -> when.day())
+              .orElse(""),
+          String.join("\n", actionView.evidence()),
+          actionView.measure(),
+          actionView.checkDue().<Object>map(day -> day).orElse(""),
+          actionView.checkResult());
+    }
+  }
+}

@@ -1,0 +1,160 @@
+package org.candour.application.reviews.actions;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.actions.ActionFilter;
+import org.candour.application.common.store.actions.ActionItem;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Queries and commands for post-review actions, used by those who manage them and by their owners.
+ */
+public record ActionService(CommandRunner runner, QueryRunner queries) {
+
+  /** Returns one action to its owner or to a user with access to the case, and logs the access. */
+  public Optional<ActionView> view(TenantUser user, String reference, String action) {
+    return queries.find(user, ReadKind.ACTIONS, request -> view(request, reference, action));
+  }
+
+  private static Optional<ActionView> view(
+      RequestContext request, String reference, String action) {
+    Optional<ActionView> view = found(request, reference, action);
+    request.data().caseOf(reference).ifPresent(row -> logAccess(request, row, view.isPresent()));
+    return view;
+  }
+
+  private static void logAccess(RequestContext request, CaseRow row, boolean shown) {
+    if (shown) {
+      request.accessLog().logAccess(request.caller(), ReadKind.ACTIONS, row.id());
+    } else if (request.open(row).isEmpty()) {
+      request.accessLog().logRefused(request.caller(), ReadKind.ACTIONS, row.id());
+    }
+  }
+
+  private static Optional<ActionView> found(
+      RequestContext request, String reference, String action) {
+    return request
+        .data()
+        .caseOf(reference)
+        .flatMap(new ActionAccessPolicy(request)::visibleIn)
+        .flatMap(
+            seen ->
+                new ActionViewBuilder(request)
+                    .of(seen).stream()
+                        .filter(actionView -> actionView.action().action().equals(action))
+                        .findFirst());
+  }
+
+  /** Returns the actions of a case the user can access, and logs the access. */
+  public List<ActionView> ofCase(TenantUser user, String reference) {
+    return queries
+        .ofCase(
+            user,
+            ReadKind.ACTIONS,
+            reference,
+            (request, opened) ->
+                new ActionAccessPolicy(request)
+                    .visibleIn(opened.row())
+                    .map(new ActionViewBuilder(request)::of))
+        .orElse(List.of());
+  }
+
+  /** Records a progress report for an action. */
+  public Outcome<ActionView> report(
+      TenantUser user,
+      String reference,
+      ActionReportCommand.ReportAction command,
+      CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(reference),
+        context -> {
+          report(context, reference, command);
+          return new CommandRunner.Written<>(
+              found(context.request(), reference, command.action()).orElseThrow(), reference);
+        },
+        where ->
+            view(user, where, command.action())
+                .<Outcome<ActionView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("action")));
+  }
+
+  private static void report(
+      CommandContext context, String reference, ActionReportCommand.ReportAction command) {
+    ActionAccessPolicy.VisibleActions seen =
+        context
+            .data()
+            .caseOf(reference)
+            .flatMap(new ActionAccessPolicy(context.request())::visibleIn)
+            .filter(visibleActions -> visibleActions.plan().action(command.action()).isPresent())
+            .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("case")));
+    new CaseCommandHandler(context)
+        .append(
+            seen.row(),
+            context.data().cases().load(seen.row(), context.request().now()).journal(),
+            List.of(
+                new ActionReported(
+                    command.action(),
+                    command.progress(),
+                    Map.of(ActionReported.TEXT, new Value.Text(command.text())))));
+  }
+
+  /** Returns a page of actions across all cases, earliest due first, and logs the access. */
+  public ListRows.Page<ActionView> list(TenantUser user, ActionSearchCriteria criteria, int page) {
+    return queries
+        .read(user, request -> new ActionListQuery(request).page(criteria, page))
+        .orElseGet(() -> new ListRows.Page<>(List.of(), page, ActionListQuery.PAGE, 0));
+  }
+
+  /** Returns all matching actions. */
+  public List<ActionView> listAll(TenantUser user, ActionSearchCriteria criteria) {
+    return queries
+        .read(user, request -> new ActionListQuery(request).unpaged(criteria))
+        .orElse(List.of());
+  }
+
+  /** Exports the matching actions as a spreadsheet. */
+  public SpreadsheetDownload file(TenantUser user, ActionSearchCriteria criteria) {
+    LocalDate today = LondonTime.dayOf(queries.now());
+    return new SpreadsheetDownload(
+        "actions-" + today, new ActionExport(listAll(user, criteria), today));
+  }
+
+  /** Returns the ids of overdue actions, by case reference. */
+  public Map<String, Set<String>> overdue(TenantUser user) {
+    return queries.read(user, request -> overdue(request)).orElse(Map.of());
+  }
+
+  private static Map<String, Set<String>> overdue(RequestContext request) {
+    return new ActionAccessPolicy(request)
+        .list(ActionFilter.open().before(LondonTime.dayOf(request.now()))).stream()
+            .collect(
+                Collectors.groupingBy(
+                    ActionItem::reference,
+                    TreeMap::new,
+                    Collectors.mapping(item -> item.row().action(), Collectors.toSet())));
+  }
+}

@@ -1,0 +1,127 @@
+package org.candour.application.reviews.actions;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.ActionStatus.State;
+
+/**
+ * An action as shown to a user.
+ *
+ * @param caller the viewer, with their roles in the partnership
+ * @param inCase whether the viewer has access to the action's case
+ * @param owner the name of the responsible agency
+ * @param recommendation the text of the recommendation it responds to; empty without case access
+ * @param came the names of the originating review and step
+ * @param evidence the names of the attached files
+ * @param reports whether the viewer may report progress
+ * @param names the names of the people it mentions, by person id
+ * @param checkDue the date of the impact check that it awaits
+ */
+public record ActionView(
+    Caller caller,
+    String reference,
+    boolean inCase,
+    ActionStatus action,
+    String owner,
+    Optional<String> recommendation,
+    List<String> came,
+    List<String> evidence,
+    boolean reports,
+    Map<String, String> names,
+    Optional<LocalDate> checkDue,
+    Optional<Option> type) {
+
+  /** Creates the view of an action whose impact check has no date. */
+  public ActionView(
+      Caller caller,
+      String reference,
+      boolean inCase,
+      ActionStatus action,
+      String owner,
+      Optional<String> recommendation,
+      List<String> came,
+      List<String> evidence,
+      boolean reports,
+      Map<String, String> names) {
+    this(
+        caller,
+        reference,
+        inCase,
+        action,
+        owner,
+        recommendation,
+        came,
+        evidence,
+        reports,
+        names,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public ActionView {
+    came = List.copyOf(came);
+    evidence = List.copyOf(evidence);
+    names = Map.copyOf(names);
+  }
+
+  /** Returns a person's display name. */
+  public String name(PersonId person) {
+    return names.getOrDefault(person.value(), person.value());
+  }
+
+  /** Returns the owning agency, preceded by the responsible person if there is one. */
+  public String whose() {
+    return action.person().map(who -> name(who) + ", ").orElse("") + owner;
+  }
+
+  /**
+   * Returns the latest progress report, or the outcome once the action is done. Empty if there is
+   * none.
+   */
+  public String latestReport() {
+    return (isDone() ? action.outcome() : action.progress())
+        .flatMap(ActionStatus.Update::text)
+        .map(text -> text.words())
+        .orElse("");
+  }
+
+  /** Returns the measure of success, or an empty string. */
+  public String measure() {
+    return action.impact().measure().map(Value::words).orElse("");
+  }
+
+  /** Returns the result of the latest impact check and its evidence, or an empty string. */
+  public String checkResult() {
+    return action
+        .latestCheck()
+        .map(check -> check.result().label() + ". " + check.evidence().words())
+        .orElse("");
+  }
+
+  /** Returns whether the action was reported as done. */
+  public boolean isDone() {
+    return action.state() == State.DONE || action.state() == State.ACCEPTED;
+  }
+
+  /** Returns the action's number in the case: 3 for "action-3". */
+  public String number() {
+    return number(action.action());
+  }
+
+  /** Converts an action number to its id. */
+  public static String id(String number) {
+    return "action-" + number;
+  }
+
+  /** Converts an action id to its number. */
+  public static String number(String action) {
+    return action.substring(action.lastIndexOf('-') + 1);
+  }
+}

@@ -1,0 +1,129 @@
+package org.candour.application.reviews.actions;
+
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.actions.ActionFilter;
+import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.ActionStatus.State;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the caller's open post-review actions and, for the business unit, those awaiting
+ * acceptance.
+ */
+public final class AssignedActionQuery {
+  private static final int MAX_SUMMARY_LENGTH = 150;
+  private static final ActionFilter ASSIGNED = ActionFilter.open().assignedToCaller();
+  private static final ActionFilter WAITING = ActionFilter.all().in(State::waits);
+
+  private final RequestContext request;
+
+  private final boolean withOverdue;
+  private @Nullable List<ActionItem> forBusinessUnit;
+
+  public AssignedActionQuery(RequestContext request) {
+    this(request, false);
+  }
+
+  private AssignedActionQuery(RequestContext request, boolean withOverdue) {
+    this.request = request;
+    this.withOverdue = withOverdue;
+  }
+
+  /** Returns a query that answers {@link #all} and {@link #overdue} from one statement. */
+  public static AssignedActionQuery withOverdue(RequestContext request) {
+    return new AssignedActionQuery(request, true);
+  }
+
+  /**
+   * An action's summary for a list.
+   *
+   * @param about the subject of the case; blank if the caller has no access to it
+   */
+  public record Summary(String what, CaseSubject about) {}
+
+  /** Returns the projection rows, without the actions' text. */
+  public List<ActionItem> all() {
+    if (!request.caller().inBusinessUnit()) {
+      return list(ASSIGNED);
+    }
+    return Stream.concat(
+            select(ASSIGNED, item -> item.theirs() && item.row().state().isOpen()).stream(),
+            select(WAITING, item -> item.row().state().waits()).stream())
+        .toList();
+  }
+
+  /** Returns every overdue action visible to the caller, regardless of owner. */
+  public List<ActionItem> overdue() {
+    LocalDate today = LondonTime.dayOf(request.now());
+    return withOverdue
+        ? select(
+            overdueFilter(), item -> item.row().state().isOpen() && item.row().by().isBefore(today))
+        : list(overdueFilter());
+  }
+
+  private ActionFilter overdueFilter() {
+    return ActionFilter.open().before(LondonTime.dayOf(request.now()));
+  }
+
+  /** Picks a filter's matches from the rows read together, unless those were cut short. */
+  private List<ActionItem> select(ActionFilter filter, Predicate<ActionItem> matches) {
+    if (forBusinessUnit == null) {
+      forBusinessUnit =
+          list(ASSIGNED.or(withOverdue ? List.of(WAITING, overdueFilter()) : List.of(WAITING)));
+    }
+    return forBusinessUnit.size() < ActionRepository.MOST
+        ? forBusinessUnit.stream().filter(matches).toList()
+        : list(filter);
+  }
+
+  private List<ActionItem> list(ActionFilter filter) {
+    return new ActionAccessPolicy(request).list(filter);
+  }
+
+  /**
+   * Loads the summaries from the actions' cases, in one batch, and logs the access to each case.
+   */
+  public Map<ActionItem, Summary> summarise(List<ActionItem> items) {
+    Map<String, ActionAccessPolicy.VisibleActions> cases =
+        new ActionAccessPolicy(request).visibleIn(caseIds(items));
+    Map<ActionItem, Summary> summaries = new HashMap<>();
+    for (ActionItem item : items) {
+      ActionAccessPolicy.VisibleActions visible = cases.get(item.row().caseId());
+      if (visible != null) {
+        visible
+            .plan()
+            .action(item.row().action())
+            .ifPresent(action -> summaries.put(item, summarise(visible, action)));
+      }
+    }
+    request
+        .accessLog()
+        .logAccesses(request.caller(), ReadKind.ACTIONS, caseIds(summaries.keySet()));
+    return summaries;
+  }
+
+  private static List<String> caseIds(Collection<ActionItem> items) {
+    return items.stream().map(item -> item.row().caseId()).distinct().toList();
+  }
+
+  private static Summary summarise(ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
+    String words = action.what().words();
+    return new Summary(
+        words.codePointCount(0, words.length()) <= MAX_SUMMARY_LENGTH
+            ? words
+            : words.substring(0, words.offsetByCodePoints(0, MAX_SUMMARY_LENGTH)) + "…",
+        seen.whole() ? seen.row().about() : CaseSubject.unknown());
+  }
+}

@@ -1,0 +1,61 @@
+package org.candour.application.reviews.commission;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+
+/** Commands and queries on the reviewers and costs of a case's reviews. */
+public record CommissionService(CommandRunner runner, QueryRunner queries) {
+
+  /** Returns what the user may see of them, and logs the access. */
+  public Optional<CommissionView> view(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) ->
+            Optional.of(new CommissionViewBuilder(request, opened).build(Optional.empty())));
+  }
+
+  public Outcome<CommissionView> execute(
+      TenantUser user, String reference, CommissionCommand command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(reference),
+        context -> {
+          RequestContext.OpenedCase opened = new CaseCommandHandler(context).find(reference);
+          Optional<IssuedInvitationLink> link =
+              new CommissionCommandHandler(context, opened).handle(command);
+          CommandContext after = context.reloaded();
+          return new CommandRunner.Written<>(
+              new CommissionViewBuilder(
+                      after.request(), new CaseCommandHandler(after).find(reference))
+                  .build(link),
+              opened.row().reference());
+        },
+        where ->
+            view(user, where)
+                .<Outcome<CommissionView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("case")));
+  }
+
+  /**
+   * Returns the reviews to which the user is appointed, newest case first. Empty if they have no
+   * role in the partnership.
+   */
+  public Optional<List<AssignedReview>> assignedTo(TenantUser user) {
+    return queries.read(user, AssignedReview::all);
+  }
+}

@@ -1,0 +1,96 @@
+package org.candour.application.reviews.commission;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.crypto.IssuedInvitationLink;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.people.PartnershipJournal;
+import org.candour.application.people.ReviewerEnroller;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ReviewRoles;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.commission.Candidate;
+import org.candour.engine.commission.Commission;
+import org.candour.engine.people.AppointmentStatus;
+import org.candour.engine.people.Roster;
+import org.candour.engine.validation.Authority;
+
+/** Builds a {@link CommissionView} from the entries that the caller may see. */
+record CommissionViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+  CommissionView build(Optional<IssuedInvitationLink> link) {
+    CaseView view = CaseService.currentView(request, opened);
+    return new CommissionView(
+        view,
+        view.assessment().reviews().stream()
+            .filter(review -> CommissionView.appliesTo(view, review))
+            .map(review -> of(view, review))
+            .toList(),
+        link);
+  }
+
+  private CommissionView.OfReview of(CaseView view, ReviewStatus review) {
+    Step.Obligation step = review.type().appointingStep().orElseThrow();
+    Framework framework = view.frameworks().version(review.version()).orElseThrow();
+    Authority authority =
+        Authority.at(request.now(), view.frameworks(), request.data().appointments());
+    ReviewStatus whole = opened.assessment().review(review.review()).orElseThrow();
+    boolean own = new ReviewRoles(opened.caseFile(), whole).isReviewer(request.person(), authority);
+    boolean owner =
+        step.owner()
+            .isHeldBy(
+                request.person(),
+                authority.day(),
+                authority.seats(framework, opened.assessment().facts()));
+    Commission commission = Commission.in(view.history(), review.review());
+    return new CommissionView.OfReview(
+        review,
+        step,
+        framework.register().postName(step.appoints().orElseThrow()),
+        commission,
+        reviewers(commission, whole.ended().isPresent()),
+        own,
+        view.caller().inBusinessUnit() || (owner && !own));
+  }
+
+  private List<CommissionView.Reviewer> reviewers(Commission commission, boolean reviewEnded) {
+    if (commission.engagements().isEmpty()) {
+      return List.of();
+    }
+    Roster roster = PartnershipJournal.of(request).roster();
+    return commission.engagements().stream()
+        .map(
+            engagement -> {
+              Optional<AppointmentStatus> held =
+                  ReviewerEnroller.appointment(roster, engagement.holding());
+              Optional<PersonId> person = held.map(status -> status.appointment().person());
+              return new CommissionView.Reviewer(
+                  engagement,
+                  person,
+                  person
+                      .map(roster.names()::get)
+                      .map(PartnershipJournal::displayName)
+                      .or(
+                          () ->
+                              commission
+                                  .candidate(engagement.appointed().candidate())
+                                  .map(Candidate::name))
+                      .orElse("Invited reviewer"),
+                  standing(held.filter(status -> engagement.isCurrent() && !reviewEnded)));
+            })
+        .toList();
+  }
+
+  private CommissionView.Standing standing(Optional<AppointmentStatus> held) {
+    return held.filter(status -> status.appointment().isActiveAt(request.now()))
+        .map(
+            status ->
+                status.awaitsAcceptance()
+                    ? CommissionView.Standing.INVITED
+                    : CommissionView.Standing.ACTIVE)
+        .orElse(CommissionView.Standing.ENDED);
+  }
+}

@@ -1,0 +1,117 @@
+package org.candour.application.reviews.contacts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Letterhead;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.family.Family;
+
+/**
+ * Drafts a letter for its sender to edit. Anyone might open it, so it gives only the subject's
+ * first name and nothing about what happened.
+ */
+record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead) {
+  private static final String MARKING = "PRIVATE AND CONFIDENTIAL";
+
+  GeneratedPaper build(ContactLetter letter) {
+    CaseView caseView = view.caseView();
+    List<String> paragraphs =
+        new ArrayList<>(to.isPractitioner() ? toPractitioner() : toFamily(letter));
+    Optional.ofNullable(
+            caseView
+                .framework()
+                .words()
+                .get(to.isPractitioner() ? "letter to a practitioner" : "letter to the family"))
+        .ifPresent(paragraphs::add);
+    paragraphs.add(
+        "If you have any questions, please contact "
+            + view.lead()
+                .filter(
+                    lead -> !to.isPractitioner() && !lead.equals(caseView.caller().who().person()))
+                .map(view::name)
+                .orElse("me")
+            + (letterhead.contact().isEmpty() ? "." : " using the details above."));
+    paragraphs.add("Yours sincerely,");
+    paragraphs.add(caseView.caller().name() + "\nOn behalf of " + letterhead.organisation());
+    return new GeneratedPaper(
+        letter.title(),
+        MARKING,
+        paragraphs.stream().<Passage>map(Passage.Words::new).toList(),
+        caseView.reference() + " " + letter.title() + " " + to.id(),
+        Optional.of(letterhead),
+        List.of(
+            to.name()
+                + to.detail(
+                        to.isPractitioner()
+                            ? ContactFields.ORGANISATION
+                            : ContactFields.POSTAL_ADDRESS)
+                    .map(address -> "\n" + address.replaceAll(",\\s*", "\n"))
+                    .orElse(""),
+            LondonTime.format(view.today()) + "\nOur reference: " + caseView.reference(),
+            "Dear " + to.name() + ","));
+  }
+
+  private List<String> toFamily(ContactLetter letter) {
+    String review =
+        "our review of how services worked with "
+            + (to.id().equals(Family.SUBJECT)
+                ? "you"
+                : view.caseView().family().subject().firstName().orElse("your family"));
+    String support =
+        to.detail(ContactFields.ADVOCATE).isPresent()
+            ? "Your advocate is welcome to join you."
+            : "You can bring a friend or relative, and we can help you to find an advocate or an interpreter.";
+    return switch (letter) {
+      case INVITATION ->
+          List.of(
+              "I am writing to tell you about "
+                  + review
+                  + ". I am sorry if this letter is difficult to read.",
+              "The review will look at what can be learnt, so that services work better in future. It is not about blame, and it is separate from any investigation, inquest or complaint.",
+              "We would value your views. You could meet the reviewer, talk by telephone or write to us. It is your choice whether to take part, and you can change your mind at any time.",
+              support);
+      case DELAY ->
+          List.of(
+              "I am sorry to tell you that " + review + " is taking longer than we expected.",
+              "This is because [give the reason]. We now expect to finish by [date], and we will keep you updated.");
+      case REPORT ->
+          List.of(
+              "The report of " + review + " is ready for you to read.",
+              "We would like to go through it with you and hear your comments. Please tell us when and where would suit you.",
+              support);
+      case PUBLICATION ->
+          List.of(
+              "We plan to publish the findings of " + review + " on " + publicationDate() + ".",
+              "Publication can attract interest from the media. Please tell us as soon as you can if this date is difficult for you, or if you would like support.");
+    };
+  }
+
+  private String publicationDate() {
+    return view.caseView().assessment().reviews().stream()
+        .flatMap(review -> review.steps().stream())
+        .filter(
+            step ->
+                !step.isDone()
+                    && PublicationRules.of(step.step())
+                        .filter(rules -> !rules.toEveryAgency())
+                        .isPresent())
+        .flatMap(step -> step.planned().stream())
+        .map(day -> LondonTime.format(day.day()))
+        .findFirst()
+        .orElse("[date]");
+  }
+
+  private static List<String> toPractitioner() {
+    return List.of(
+        "We are reviewing a case in which you were involved, and would like to hear your perspective. Please contact us to find out which case it is.",
+        "The review is about learning. You can take part without fear of being blamed for anything that you did in good faith.",
+        "You could meet the reviewer alone or with other practitioners, and you can bring a colleague for support. Please let your manager know that you have been invited.");
+  }
+}

@@ -1,0 +1,99 @@
+package org.candour.application.reviews.contacts;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CapacityFormatter;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.form.Option;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Reads contact with the family and practitioners. Results are empty for anyone but the business
+ * unit, the family contact and the reviewer. Changes are commands on the case.
+ */
+public record ContactService(QueryRunner queries) {
+
+  public Optional<ContactsView> view(TenantUser user, String reference) {
+    return queries.ofCase(user, ReadKind.CASE, reference, ContactService::view);
+  }
+
+  /** Generates a letter to a person, and logs the download. */
+  public Optional<GeneratedPaper> letter(
+      TenantUser user, String reference, String member, ContactLetter letter) {
+    return queries.ofCase(
+        user,
+        ReadKind.PAPER,
+        reference,
+        (request, opened) ->
+            view(request, opened)
+                .flatMap(
+                    view ->
+                        view.contacts()
+                            .person(member)
+                            .filter(
+                                person -> ContactLetter.availableFor(view, person).contains(letter))
+                            .map(
+                                person ->
+                                    new ContactLetterBuilder(
+                                            view, person, LetterheadService.printed(request))
+                                        .build(letter))),
+        (request, row, shown) ->
+            request.accessLog().logPaper(request.caller(), letter.title(), false, row.id()));
+  }
+
+  private static Optional<ContactsView> view(
+      RequestContext request, RequestContext.OpenedCase opened) {
+    if (!opened.undeclared().isEmpty()
+        || !Engine.visibility(opened.caseFile(), opened.assessment(), request.person())
+            .handlesContacts()) {
+      return Optional.empty();
+    }
+    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    return Optional.of(
+        ContactsView.of(
+            view,
+            opened.caseFile(),
+            request.caller().inBusinessUnit() ? candidates(request, opened) : List.of()));
+  }
+
+  private static List<Option> candidates(RequestContext request, RequestContext.OpenedCase opened) {
+    PartnershipData data = request.data();
+    Authority authority = Authority.at(request.now(), data.history(), data.appointments());
+    Set<PersonId> excluded = Engine.access(opened.caseFile()).excluded().keySet();
+    Map<String, String> names = data.names();
+    return authority.appointments().all().stream()
+        .map(Appointment::person)
+        .distinct()
+        .filter(person -> !authority.appointments().heldBy(person, authority.day()).isEmpty())
+        .filter(
+            person ->
+                !authority.isScrutineer(person)
+                    && !excluded.contains(person)
+                    && !InvitedPerson.isProvisional(person))
+        .map(
+            person ->
+                new Option(
+                    person.value(),
+                    names.getOrDefault(person.value(), person.value())
+                        + ", "
+                        + CapacityFormatter.of(
+                            person, data, request.caller().framework(), authority.day())))
+        .sorted(Comparator.comparing(Option::label))
+        .toList();
+  }
+}

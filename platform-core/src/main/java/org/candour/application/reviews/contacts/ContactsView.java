@@ -1,0 +1,129 @@
+package org.candour.application.reviews.contacts;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.form.Option;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.assessment.CaseJournalIndex;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.contacts.SignificantDate;
+import org.candour.engine.contacts.StepContacts;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Contact with a case's family and practitioners, for a user who handles it.
+ *
+ * @param lead the lead contact for the family
+ * @param steps the steps that are repeated for each person and apply to the case
+ * @param candidates for the business unit, the people who could lead, by id
+ */
+public record ContactsView(
+    CaseView caseView,
+    Optional<PersonId> lead,
+    Contacts contacts,
+    List<StepProgress> steps,
+    List<Option> candidates) {
+  private static final int MONTHS_AHEAD = 12;
+
+  /** One step of one review, with how far it has got. */
+  public record StepProgress(ReviewStatus review, StepStatus status, StepContacts progress) {
+
+    public boolean isOpen() {
+      return status.state() == StepStatus.State.OPEN;
+    }
+
+    /** Returns the people who are owed it now. */
+    public List<Contact> owedTo() {
+      return isOpen() ? progress.outstanding() : List.of();
+    }
+  }
+
+  /** Builds the view from the whole case, so the caller must have checked who it is for. */
+  public static ContactsView of(CaseView view, CaseFile caseFile, List<Option> candidates) {
+    CaseJournalIndex index = new CaseJournalIndex(view.assessment().knownAt(), caseFile);
+    Contacts contacts = Contacts.of(index.all());
+    List<StepProgress> steps = new ArrayList<>();
+    for (ReviewStatus review : view.assessment().all()) {
+      ReviewJournalIndex entries =
+          index.review(review.review()).orElseThrow().reopened(review.type());
+      for (StepStatus step : review.steps()) {
+        step.step()
+            .items()
+            .people()
+            .filter(list -> step.state() != StepStatus.State.NOT_ASKED)
+            .ifPresent(
+                list ->
+                    steps.add(
+                        new StepProgress(
+                            review,
+                            step,
+                            new StepContacts(contacts.in(list), entries.of(step.step().id())))));
+      }
+    }
+    return new ContactsView(view, Contacts.lead(caseFile.journal()), contacts, steps, candidates);
+  }
+
+  /** Returns the steps that concern a person. */
+  public List<StepProgress> stepsFor(Contact person) {
+    return steps.stream().filter(step -> step.progress().people().contains(person)).toList();
+  }
+
+  /** Returns the steps that are owed to a person now, in the framework's order. */
+  public List<StepProgress> owedTo(Contact person) {
+    return steps.stream().filter(step -> step.owedTo().contains(person)).toList();
+  }
+
+  /** Returns every contact with a person, newest first. */
+  public List<KnownEntry> log(Contact person) {
+    return KnownEntry.upTo(Instant.MAX, caseView.history()).stream()
+        .filter(KnownEntry::isActive)
+        .filter(
+            known ->
+                known.what() instanceof ContactEvent.ContactMade
+                    || known.what() instanceof ContactEvent.ContactNoted)
+        .filter(known -> ((ContactEvent) known.what()).about().equals(Optional.of(person.id())))
+        .sorted(
+            Comparator.comparing((KnownEntry known) -> known.happened().start())
+                .thenComparing(KnownEntry::place)
+                .reversed())
+        .toList();
+  }
+
+  /** Returns the birthdays and anniversaries in the year ahead. */
+  public List<SignificantDate> datesAhead() {
+    return SignificantDate.between(
+        today(),
+        today().plusMonths(MONTHS_AHEAD).minusDays(1),
+        caseView.family(),
+        caseView.assessment().facts(),
+        caseView.history());
+  }
+
+  public LocalDate today() {
+    return LondonTime.dayOf(caseView.assessment().about());
+  }
+
+  /** Returns a user's name. */
+  public String name(PersonId person) {
+    return caseView.names().getOrDefault(person.value(), person.value());
+  }
+
+  /** Whether anything can still be recorded. */
+  public boolean isEditable() {
+    return !caseView.caller().closed()
+        && caseView.erased().isEmpty()
+        && caseView.assessment().mistake().isEmpty();
+  }
+}

@@ -1,0 +1,181 @@
+package org.candour.application.reviews.documents;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.cases.files.AttachmentSearch;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CommentCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.documents.CommentTaskRepository;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.CommentEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.documents.CommentTask;
+
+/**
+ * Queries on the documents of a case, and commands on their comments. {@link AttachmentService}
+ * stores the versions.
+ */
+public record DocumentService(
+    CommandRunner runner, QueryRunner queries, AttachmentSearch attachments) {
+  /**
+   * Returns the headings of the policy's template that the latest version lacks. Empty if there is
+   * no template, or no version whose text can be read.
+   */
+  public Optional<List<String>> missingSections(DocumentsView all, DocumentView document) {
+    List<String> headings = document.document().rules().template();
+    return document
+        .latest()
+        .filter(latest -> !headings.isEmpty() && latest.state() == FileView.State.OPENS)
+        .flatMap(
+            latest ->
+                attachments.missingFrom(
+                    all.caseView().caller().who().partnership(),
+                    latest.version().file().id(),
+                    headings));
+  }
+
+  /** Returns the documents and logs the access. Empty if the user has no access to the case. */
+  public Optional<DocumentsView> view(TenantUser user, String reference) {
+    return queries.ofCase(
+        user,
+        ReadKind.CASE,
+        reference,
+        (request, opened) -> Optional.of(new DocumentsViewBuilder(request, opened).build()));
+  }
+
+  public Outcome<DocumentsView> execute(
+      TenantUser user, String reference, CommentCommand command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(reference),
+        context -> {
+          CaseCommandHandler handler = new CaseCommandHandler(context);
+          RequestContext.OpenedCase opened = handler.find(reference);
+          if (new DocumentsViewBuilder(context.request(), opened)
+              .build()
+              .find(command.review(), command.document())
+              .isEmpty()) {
+            throw new RollbackException(new Outcome.NotFound<>("document"));
+          }
+          handler.append(
+              opened.row(), opened.journal(), List.of(eventFor(command, context.caller())));
+          return new CommandRunner.Written<>(
+              new DocumentsViewBuilder(context.request(), handler.find(reference)).build(),
+              opened.row().reference());
+        },
+        where ->
+            view(user, where)
+                .<Outcome<DocumentsView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("case")));
+  }
+
+  private static JournalEvent eventFor(CommentCommand command, Caller caller) {
+    Map<String, Value> answers = new HashMap<>();
+    if (command instanceof CommentCommand.CirculateDraft circulate) {
+      put(answers, CommentEvent.DraftCirculated.MESSAGE, circulate.message());
+      return new CommentEvent.DraftCirculated(
+          command.review(),
+          command.document(),
+          circulate.version(),
+          Set.copyOf(circulate.bodies()),
+          circulate.closes(),
+          answers);
+    }
+    if (command instanceof CommentCommand.CommentOnDraft comment) {
+      put(answers, CommentEvent.DraftCommented.WHERE, comment.where());
+      put(answers, CommentEvent.DraftCommented.TEXT, comment.text());
+      return new CommentEvent.DraftCommented(
+          command.review(),
+          command.document(),
+          comment.version(),
+          comment.agency().or(() -> ownAgency(caller)),
+          comment.nothing(),
+          answers);
+    }
+    CommentCommand.AnswerComment answer = (CommentCommand.AnswerComment) command;
+    put(answers, CommentEvent.CommentAnswered.REPLY, answer.reply());
+    return new CommentEvent.CommentAnswered(
+        command.review(), command.document(), answer.comment(), answer.accepted(), answers);
+  }
+
+  private static Optional<String> ownAgency(Caller caller) {
+    return caller.inBusinessUnit() || caller.scrutineer()
+        ? Optional.empty()
+        : caller.agencies().stream().filter(caller.framework()::knowsAgency).sorted().findFirst();
+  }
+
+  private static void put(Map<String, Value> answers, String key, String typed) {
+    String text = TextInput.strip(typed.replace("\r\n", "\n"));
+    if (!text.isEmpty()) {
+      answers.put(key, new Value.Text(text));
+    }
+  }
+
+  /** Returns the drafts that the user has to comment on, and those with comments to answer. */
+  public List<CommentTask> tasks(TenantUser user) {
+    return queries.read(user, DocumentService::tasks).orElse(List.of());
+  }
+
+  /** Returns the caller's tasks within an existing request. */
+  public static List<CommentTask> tasks(RequestContext request) {
+    return request
+        .tx()
+        .repository(CommentTaskRepository.class)
+        .casesOf(request.partnership(), request.person())
+        .stream()
+        .filter(request::hasAccess)
+        .map(caseId -> request.data().cases().load(caseId, request.now()))
+        .flatMap(loaded -> CommentTask.in(loaded.caseFile(), loaded.assessment()).stream())
+        .filter(task -> task.person().equals(request.person()))
+        .toList();
+  }
+
+  /**
+   * Returns a blank template for Word.
+   *
+   * @param version the framework version; empty for the one in force
+   */
+  public Optional<GeneratedPaper> template(
+      TenantUser user, Optional<Integer> version, String type, String id) {
+    return queries.find(
+        user,
+        ReadKind.CASE,
+        request ->
+            version
+                .map(
+                    number ->
+                        request
+                            .data()
+                            .history()
+                            .version(number)
+                            .filter(
+                                found -> found.version() <= request.caller().framework().version()))
+                .orElseGet(() -> Optional.of(request.caller().framework()))
+                .flatMap(
+                    framework ->
+                        DocumentTemplate.of(framework).stream()
+                            .filter(
+                                template ->
+                                    template.type().equals(type) && template.id().equals(id))
+                            .findFirst())
+                .map(template -> template.paper(LetterheadService.printed(request))));
+  }
+}

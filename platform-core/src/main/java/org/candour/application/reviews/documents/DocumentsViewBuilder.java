@@ -1,0 +1,202 @@
+package org.candour.application.reviews.documents;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.ReviewJournalIndex;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.Comments;
+import org.candour.engine.documents.DocumentRoles;
+import org.candour.engine.documents.DocumentVersion;
+import org.candour.engine.documents.ReviewDocuments;
+import org.candour.engine.validation.KnownEntry;
+
+/**
+ * Builds a {@link DocumentsView}. Statuses come from the whole journal, and content only from the
+ * entries that the user may read.
+ */
+final class DocumentsViewBuilder {
+  private final RequestContext request;
+  private final RequestContext.OpenedCase opened;
+  private final CaseView view;
+  private final List<KnownEntry> readable;
+  private final Map<Long, FileView.State> files = new HashMap<>();
+
+  DocumentsViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+    this.request = request;
+    this.opened = opened;
+    this.view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    Set<Long> visible =
+        view.history().stream()
+            .map(JournalEntry::place)
+            .filter(place -> !view.partly().contains(place))
+            .collect(Collectors.toSet());
+    this.readable =
+        KnownEntry.upTo(Instant.MAX, opened.journal().entries()).stream()
+            .filter(known -> visible.contains(known.place()))
+            .toList();
+    for (FileView file : AttachmentService.files(request, opened.row().id(), view.history())) {
+      files.put(file.place(), file.state());
+      file.earlier().forEach(earlier -> files.put(earlier.place(), earlier.state()));
+    }
+  }
+
+  DocumentsView build() {
+    List<DocumentView> all = new ArrayList<>();
+    for (ReviewStatus review : opened.assessment().reviews()) {
+      for (ReviewDocument document : ReviewDocument.of(review.type())) {
+        DocumentView shown = of(review, document);
+        if (!shown.versions().isEmpty() || isExpected(review, document)) {
+          all.add(shown);
+        }
+      }
+    }
+    return new DocumentsView(view, all, request.data().names());
+  }
+
+  /**
+   * Whether the user can see that its step has begun, and could read the document if it were there.
+   */
+  private boolean isExpected(ReviewStatus review, ReviewDocument document) {
+    boolean restricted =
+        view.papers().stream()
+            .anyMatch(
+                paper ->
+                    paper.review().equals(review.review())
+                        && !paper.against().isEmpty()
+                        && paper.paper().drawnFrom().contains(document.step().id()));
+    return !restricted
+        && view.assessment()
+            .review(review.review())
+            .flatMap(seen -> seen.step(document.step().id()))
+            .filter(
+                step ->
+                    step.state() != StepStatus.State.WAITS
+                        && step.state() != StepStatus.State.NOT_ASKED)
+            .isPresent();
+  }
+
+  private DocumentView of(ReviewStatus review, ReviewDocument document) {
+    ReviewDocuments whole = ReviewDocuments.of(review, opened.journal().entries());
+    ReviewDocuments seen = new ReviewDocuments(review, readable);
+    DocumentRoles roles =
+        DocumentRoles.of(opened.caseFile(), opened.assessment(), review, document);
+    Comments comments = Comments.on(seen, document.id());
+    boolean writable = !request.caller().closed() && view.erased().isEmpty();
+    boolean manages = roles.mayManage(request.person());
+    return new DocumentView(
+        review.review(),
+        document,
+        seen.versions().stream()
+            .filter(version -> version.document().equals(document.id()))
+            .map(version -> version(version, whole, document))
+            .toList(),
+        comments.rounds().stream()
+            .map(
+                round ->
+                    new DocumentView.Round(
+                        round,
+                        bodies(round),
+                        manages ? awaited(round, comments, roles) : List.of()))
+            .toList(),
+        comments.all(),
+        writable && manages && !document.isPerAgency(),
+        comments.rounds().stream()
+            .filter(
+                round ->
+                    writable
+                        && (request.caller().inBusinessUnit()
+                            || roles.isAsked(request.person(), round)))
+            .map(round -> round.event().version())
+            .distinct()
+            .toList());
+  }
+
+  private DocumentView.Version version(
+      DocumentVersion version, ReviewDocuments whole, ReviewDocument document) {
+    return new DocumentView.Version(
+        version,
+        status(version, whole),
+        version.isErased()
+            ? FileView.State.ERASED
+            : files.getOrDefault(version.place(), FileView.State.OPENS),
+        name(version.attached().by().person()),
+        readable.stream()
+            .filter(
+                known ->
+                    known.isActive()
+                        && whole.named(known, document.id()).equals(Optional.of(version)))
+            .flatMap(known -> decision(known, whole.review(), document).stream())
+            .toList());
+  }
+
+  private Optional<DocumentView.Decision> decision(
+      KnownEntry known, ReviewStatus review, ReviewDocument document) {
+    return ReviewStepKey.from(known.what())
+        .filter(
+            key -> key.review().equals(review.review()) && !key.step().equals(document.step().id()))
+        .flatMap(
+            key ->
+                ReviewJournalIndex.outcomeOf(known.what())
+                    .map(
+                        outcome ->
+                            new DocumentView.Decision(
+                                view.words().step(key.review(), key.step()),
+                                view.words().choice(key.review(), key.step(), outcome),
+                                known.happened().day())));
+  }
+
+  private static DocumentView.Status status(DocumentVersion version, ReviewDocuments whole) {
+    Optional<DocumentVersion> approved = whole.approved(version.document());
+    if (approved.isPresent() && approved.get().number() <= version.number()) {
+      return approved.get().number() == version.number()
+          ? DocumentView.Status.SIGNED_OFF
+          : DocumentView.Status.NOT_SIGNED_OFF;
+    }
+    if (!whole.latest(version.document(), version.agency()).equals(Optional.of(version))) {
+      return DocumentView.Status.REPLACED;
+    }
+    return whole.needsSignOff(version.document())
+        ? DocumentView.Status.DRAFT
+        : DocumentView.Status.CURRENT;
+  }
+
+  private List<String> bodies(Comments.Round round) {
+    return round.event().bodies().stream().map(request::bodyName).toList();
+  }
+
+  private List<String> awaited(Comments.Round round, Comments comments, DocumentRoles roles) {
+    Set<PersonId> excluded = Engine.access(opened.caseFile()).excluded().keySet();
+    return roles
+        .people()
+        .filter(
+            person ->
+                roles.isAsked(person, round)
+                    && !roles.mayManage(person)
+                    && !excluded.contains(person))
+        .filter(person -> !comments.hasReplied(person, round.event().version()))
+        .map(this::name)
+        .sorted()
+        .toList();
+  }
+
+  private String name(PersonId person) {
+    return request.data().names().getOrDefault(person.value(), person.value());
+  }
+}

@@ -1,0 +1,86 @@
+package org.candour.application.reviews.publication;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.disclosure.DisclosureCheck;
+import org.candour.application.common.identifiers.CaseIdentifiers;
+import org.candour.application.common.request.CaseLoader;
+import org.candour.application.common.request.RequestContext;
+import org.candour.document.inspect.InspectedText;
+import org.candour.document.inspect.TextBlock;
+import org.candour.document.inspect.TextLocation;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.publication.ReleaseDraft;
+import org.candour.engine.publication.ReleaseStatus;
+
+/**
+ * Runs the disclosure check on the drafts of one case.
+ *
+ * @param texts the text of their files, by file id
+ */
+record DraftSearch(
+    RequestContext request,
+    RequestContext.OpenedCase opened,
+    PublicationView view,
+    Map<String, InspectedText> texts) {
+  /** Whether a release has a draft that the person prepares or confirms. */
+  static boolean isFor(PersonId person, ReleaseView release) {
+    return release.status().draft().isPresent()
+        && release.problems().isEmpty()
+        && (release.canManage()
+            || release
+                .status()
+                .submitted()
+                .filter(sent -> sent.checker().equals(person))
+                .isPresent());
+  }
+
+  ReleaseView searched(ReleaseView release) {
+    return isFor(request.person(), release)
+        ? release.withSearch(search(release, request.person()))
+        : release;
+  }
+
+  /** Rolls back if the draft has a match that its sender did not see and give a reason for. */
+  void requireCovered(ReleaseView release) {
+    ReleaseStatus status = release.status();
+    search(release, status.submission().orElseThrow().metadata().by().person())
+        .requireCoveredBy(status.submitted().orElseThrow().matches());
+  }
+
+  private ReleaseSearch search(ReleaseView release, PersonId person) {
+    ReleaseDraft draft = release.status().draft().orElseThrow();
+    List<JournalEntry> journal = opened.journal().entries();
+    List<ReleaseSearch.Source> sources = new ArrayList<>();
+    sources.add(
+        new ReleaseSearch.Source(
+            ReleaseSearch.PAGE,
+            List.of(
+                TextBlock.of(TextLocation.TITLE, draft.title()),
+                    TextBlock.of(TextLocation.SUMMARY, draft.summary()),
+                TextBlock.of(TextLocation.RELEASE_DETAILS, draft.reviewer()),
+                    TextBlock.of(TextLocation.RELEASE_DETAILS, draft.editionNote())),
+            CaseIdentifiers.anyErased(journal)
+                ? List.of(
+                    "details that were erased from the case cannot be looked for, here or in any file")
+                : List.of()));
+    release
+        .draftFiles()
+        .forEach(
+            offered ->
+                sources.add(
+                    ReleaseSearch.Source.ofFile(
+                        offered.file().name(), offered.file().id(), texts)));
+    CaseLoader cases = request.data().cases();
+    return ReleaseSearch.of(
+        new DisclosureCheck(request, person),
+        sources,
+        cases.identifiersIn(opened.row(), journal).withNames(draft.otherNames()),
+        cases
+            .identifiersIn(opened.row(), view.caseView().history())
+            .withNames(draft.otherNames())
+            .listed());
+  }
+}

@@ -1,0 +1,205 @@
+package org.candour.application.reviews.publication;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PublicationCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.request.CommandContext;
+import org.candour.application.common.store.Ids;
+import org.candour.domain.body.Agency;
+import org.candour.domain.body.Organisation;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.TextInput;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.domain.journal.LearningEvent;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * Maps a command to events, and refuses what only the search or the stored files can show.
+ *
+ * @param release the release before the command, with its search if the command needs one
+ */
+record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandContext context) {
+
+  List<JournalEvent> eventsFor(PublicationCommand command) {
+    String review = command.review();
+    String step = command.step();
+    if (command instanceof PublicationCommand.PrepareRelease prepare) {
+      return List.of(prepare(prepare));
+    }
+    if (command instanceof PublicationCommand.SubmitRelease submit) {
+      return List.of(submit(submit));
+    }
+    if (command instanceof PublicationCommand.ConfirmRelease confirm) {
+      requireSearched();
+      return List.of(new PublicationEvent.ReleaseConfirmed(review, step, confirm.draft()));
+    }
+    if (command instanceof PublicationCommand.ReturnRelease changes) {
+      return List.of(
+          new PublicationEvent.ReleaseReturned(
+              review,
+              step,
+              changes.draft(),
+              texts(Map.of(PublicationEvent.REASON, changes.reason()))));
+    }
+    if (command instanceof PublicationCommand.PublishRelease publish) {
+      return publish(publish);
+    }
+    return List.of(
+        command instanceof PublicationCommand.WithdrawRelease withdraw
+            ? new PublicationEvent.ReleaseWithdrawn(
+                review,
+                step,
+                withdraw.urgent(),
+                texts(Map.of(PublicationEvent.REASON, withdraw.reason())))
+            : new PublicationEvent.ReleaseKept(review, step));
+  }
+
+  private JournalEvent prepare(PublicationCommand.PrepareRelease command) {
+    refuse(
+        release.offered().stream()
+            .map(ReleaseView.OfferedFile::file)
+            .filter(file -> command.files().contains(file.place()))
+            .flatMap(file -> PublicationViewBuilder.unopenable(file).stream())
+            .distinct()
+            .toList());
+    return new PublicationEvent.ReleasePrepared(
+        command.review(),
+        command.step(),
+        command.answer(),
+        command.files(),
+        command.themes(),
+        texts(
+            Map.of(
+                PublicationEvent.TITLE,
+                TextInput.singleLine(command.title()),
+                PublicationEvent.SUMMARY,
+                command.summary(),
+                PublicationEvent.OTHER_NAMES,
+                command.otherNames(),
+                PublicationEvent.REVIEWER,
+                TextInput.singleLine(command.reviewer()),
+                PublicationEvent.EDITION_NOTE,
+                release.status().editions().isEmpty()
+                    ? ""
+                    : TextInput.singleLine(command.editionNote()))));
+  }
+
+  private JournalEvent submit(PublicationCommand.SubmitRelease command) {
+    ReleaseSearch search = search();
+    List<Reason> reasons = new ArrayList<>();
+    if (command.checker().filter(release.checkers()::contains).isEmpty()) {
+      reasons.add(Reason.input("checker", "Select a second person to confirm the publication."));
+    }
+    search.unlessLookedAt(command.lookedAtUnchecked()).ifPresent(reasons::add);
+    refuse(reasons);
+    return new PublicationEvent.ReleaseSubmitted(
+        command.review(),
+        command.step(),
+        command.draft(),
+        command.checker().orElseThrow(),
+        search.matches(),
+        search.unchecked(),
+        texts(Map.of(PublicationEvent.MATCH_REASON, command.reason())));
+  }
+
+  private List<JournalEvent> publish(PublicationCommand.PublishRelease command) {
+    requireSearched();
+    if (command.hosted() && !view.publicPage() && !release.rules().toEveryAgency()) {
+      refuse(
+          List.of(
+              Reason.input("hosted", "Your partnership’s public page is turned off.")
+                  .withRemedy(
+                      "Ask the business unit to turn it on, or publish on another website and enter the address.")));
+    }
+    JournalEvent published =
+        new PublicationEvent.ReleasePublished(
+            command.review(),
+            command.step(),
+            command.draft(),
+            release.status().id().orElseGet(() -> Ids.next(context.now())),
+            command.hosted(),
+            texts(Map.of(PublicationEvent.ADDRESS, command.address())));
+    List<JournalEvent> events = new ArrayList<>(List.of(published));
+    if (release.rules().toEveryAgency()) {
+      events.add(new LearningEvent.BulletinSent(command.review(), command.step(), everyAgency()));
+    }
+    if (release.step().state() == StepStatus.State.MET) {
+      return events;
+    }
+    Map<String, Value> answers = new HashMap<>(command.answers());
+    answers.putAll(release.recordedAnswers(view.caseView().assessment().facts()));
+    events.add(
+        new ProgressEvent.StepDone(
+            command.review(),
+            command.step(),
+            Optional.empty(),
+            release.status().draft().flatMap(draft -> draft.event().answer()),
+            answers));
+    return events;
+  }
+
+  private List<String> everyAgency() {
+    return Stream.concat(
+            context.caller().framework().policyAgencies().stream().map(Agency::id),
+            context.data().directory().all().stream()
+                .filter(organisation -> !organisation.archived())
+                .map(Organisation::id))
+        .toList();
+  }
+
+  private ReleaseSearch search() {
+    if (release.status().draft().isEmpty()) {
+      refuse(List.of(Reason.integrity("draft", "No publication is being prepared.")));
+    }
+    refuse(release.problems());
+    return release
+        .search()
+        .orElseThrow(
+            () ->
+                refusal(
+                    List.of(
+                        Reason.authority(
+                            "Only those who prepare or confirm this publication can do this."))));
+  }
+
+  private void requireSearched() {
+    search();
+    if (release.hasNewMatches()) {
+      refuse(
+          List.of(
+              Reason.integrity(
+                      "draft", "The search now finds more details than it did when this was sent.")
+                  .withRemedy("The publication must be checked and sent for confirmation again.")));
+    }
+  }
+
+  private static Map<String, Value> texts(Map<String, String> typed) {
+    Map<String, Value> answers = new HashMap<>();
+    typed.forEach(
+        (key, text) -> {
+          if (!text.isBlank()) {
+            answers.put(key, new Value.Text(TextInput.multiline(text).strip()));
+          }
+        });
+    return answers;
+  }
+
+  private static void refuse(List<Reason> reasons) {
+    if (!reasons.isEmpty()) {
+      throw refusal(reasons);
+    }
+  }
+
+  static RollbackException refusal(List<Reason> reasons) {
+    return new RollbackException(new Outcome.Refused<>(reasons));
+  }
+}

@@ -1,0 +1,127 @@
+package org.candour.application.reviews.publication;
+
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.common.store.publication.ReleaseRow;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Prefill;
+import org.candour.domain.pathway.PublicationRules;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.publication.ReleaseStatus;
+
+/**
+ * What one step publishes, for one reader.
+ *
+ * @param published the public copy, once there is one
+ * @param offered the files that may be published under any of the step's answers
+ * @param draftFiles the draft's files, as far as the reader may open them
+ * @param problems why the draft cannot go ahead as it is
+ * @param search the result for the draft, if the reader prepares or confirms it
+ * @param checkers who can be asked to confirm the draft
+ * @param earliestRemoval when it may be taken down; before publication, if it were published today
+ * @param canManage whether the reader may prepare and withdraw it
+ * @param ownsStep whether the reader may publish it, rather than report that its owner has
+ */
+public record ReleaseView(
+    ReviewStatus review,
+    StepStatus step,
+    PublicationRules rules,
+    ReleaseStatus status,
+    Optional<ReleaseRow> published,
+    List<PublicationChecklist.Item> checklist,
+    List<OfferedFile> offered,
+    List<OfferedFile> draftFiles,
+    List<Reason> problems,
+    Optional<ReleaseSearch> search,
+    List<PersonId> checkers,
+    Optional<LocalDate> earliestRemoval,
+    boolean canManage,
+    boolean ownsStep) {
+
+  /**
+   * A file of the review.
+   *
+   * @param label what the public page calls it
+   * @param version its number, if it is a signed-off version of a document
+   */
+  public record OfferedFile(FileView file, String label, Optional<Integer> version) {
+    /** Returns its extension, which matches its content. */
+    public String extension() {
+      return file.name().substring(file.name().lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Whether the policy or a decision rules publication out. */
+  public boolean isRuledOut() {
+    return step.state() == StepStatus.State.NOT_ASKED;
+  }
+
+  /** Whether the search now finds more than the second person was told about. */
+  public boolean hasNewMatches() {
+    return search.isPresent()
+        && status.submitted().filter(sent -> search.get().matches() > sent.matches()).isPresent();
+  }
+
+  /** Returns the step's questions that the user answers when publishing. */
+  public List<PathwayQuestion> questions(Facts facts) {
+    return asks(facts).filter(question -> recordedAnswer(question).isEmpty()).toList();
+  }
+
+  /** Returns the answers to the step's questions that the release itself gives. */
+  Map<String, Value> recordedAnswers(Facts facts) {
+    Map<String, Value> answers = new HashMap<>();
+    asks(facts)
+        .forEach(
+            question ->
+                recordedAnswer(question)
+                    .ifPresent(value -> answers.put(question.field().id(), value)));
+    return answers;
+  }
+
+  private Stream<PathwayQuestion> asks(Facts facts) {
+    String answer = status.draft().flatMap(draft -> draft.event().answer()).orElse("");
+    return step.step().asks().stream()
+        .filter(
+            question -> step.state() != StepStatus.State.MET && question.applies(answer, facts));
+  }
+
+  private Optional<Value> recordedAnswer(PathwayQuestion question) {
+    if (question.prefill().equals(Optional.of(Prefill.REVIEWER_NAMED))) {
+      return status.draft().map(draft -> new Value.YesNo(!draft.reviewer().isEmpty()));
+    }
+    return earliestRemoval
+        .filter(day -> question.prefill().equals(Optional.of(Prefill.EARLIEST_REMOVAL)))
+        .map(day -> new Value.Moment(new OnDate(day)));
+  }
+
+  ReleaseView withSearch(ReleaseSearch result) {
+    return new ReleaseView(
+        review,
+        step,
+        rules,
+        status,
+        published,
+        checklist,
+        offered,
+        draftFiles,
+        problems,
+        Optional.of(result),
+        checkers,
+        earliestRemoval,
+        canManage,
+        ownsStep);
+  }
+}

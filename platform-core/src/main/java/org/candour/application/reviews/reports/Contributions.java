@@ -1,0 +1,112 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.body.Attendee;
+import org.candour.domain.journal.Sitting;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.rule.Sentence;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * Which agencies contributed to a review, and which were asked but did not.
+ *
+ * @param contributed how each agency contributed, by agency name
+ * @param absent why each of the other agencies did not, by agency name
+ */
+public record Contributions(Map<String, List<String>> contributed, Map<String, String> absent) {
+
+  /**
+   * Reads the contributions from a review.
+   *
+   * @param included selects the steps to consider
+   */
+  public static Contributions of(ReviewRecord record, Predicate<StepStatus> included) {
+    return of(record, included, Optional.empty());
+  }
+
+  /** Also counts attendance at a meeting that has not yet recorded its decision. */
+  static Contributions of(
+      ReviewRecord record, Predicate<StepStatus> included, Optional<Sitting> current) {
+    Map<String, List<String>> contributed = new TreeMap<>();
+    Map<String, String> absent = new TreeMap<>();
+    BiConsumer<String, String> add =
+        (agency, how) -> {
+          List<String> ways =
+              contributed.computeIfAbsent(record.agencyName(agency), name -> new ArrayList<>());
+          if (!ways.contains(how)) {
+            ways.add(how);
+          }
+        };
+    add.accept(record.review().agency(), "Made the referral");
+    List<StepStatus> steps = record.review().steps().stream().filter(included).toList();
+    for (StepStatus step : steps) {
+      if (step.step() instanceof Step.Obligation duty
+          && record.review().type().asksForReturn(duty)) {
+        for (String agency : step.agencies()) {
+          Optional<String> reason =
+              reasonForNoReturn(duty, Optional.ofNullable(step.byAgency().get(agency)));
+          reason.ifPresentOrElse(
+              text -> absent.put(record.agencyName(agency), text),
+              () -> add.accept(agency, "Sent a return"));
+        }
+      }
+    }
+    for (Sitting meeting :
+        Stream.concat(steps.stream().flatMap(record::meetings), current.stream()).toList()) {
+      for (Attendee attendee : meeting.present()) {
+        boolean chaired = meeting.chair().equals(Optional.of(attendee.person()));
+        attendee
+            .agency()
+            .ifPresent(
+                agency ->
+                    add.accept(agency, chaired ? "Chaired the meeting" : "Attended the meeting"));
+      }
+    }
+    // An agency that attended but sent nothing is listed once, with both facts.
+    contributed.forEach(
+        (agency, ways) -> {
+          if (ways.contains("Chaired the meeting")) {
+            ways.remove("Attended the meeting");
+          }
+          Optional.ofNullable(absent.remove(agency)).ifPresent(ways::add);
+        });
+    return new Contributions(contributed, absent);
+  }
+
+  private static Optional<String> reasonForNoReturn(Step.Obligation duty, Optional<String> answer) {
+    if (answer.isEmpty()) {
+      return Optional.of("No return received");
+    }
+    return duty.answers().stream()
+        .filter(option -> option.label().equals(answer.get()) && duty.needsNoDetails(option.id()))
+        .map(option -> "Nil return: " + Sentence.uncapitalise(option.label()))
+        .findFirst();
+  }
+
+  /** Returns a table of those who contributed and, if there are any, one of those who did not. */
+  public List<Passage.Table> tables() {
+    return Stream.of(
+            new Passage.Table(
+                "Agencies that contributed",
+                List.of("Agency that contributed", "Contribution"),
+                contributed.entrySet().stream()
+                    .map(row -> List.of(row.getKey(), String.join(". ", row.getValue())))
+                    .toList()),
+            new Passage.Table(
+                "Agencies that did not contribute",
+                List.of("Agency that did not contribute", "Reason"),
+                absent.entrySet().stream()
+                    .map(row -> List.of(row.getKey(), row.getValue()))
+                    .toList()))
+        .filter(table -> !table.rows().isEmpty())
+        .toList();
+  }
+}

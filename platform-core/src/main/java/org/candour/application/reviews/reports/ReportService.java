@@ -1,0 +1,159 @@
+package org.candour.application.reviews.reports;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import org.candour.application.cases.CaseCommandHandler;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.RollbackException;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.CommandRunner;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.reports.ReportTaskRepository;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.reports.ReportTask;
+
+/** Commands and queries on the report that a review sends to an outside body. */
+public record ReportService(CommandRunner runner, QueryRunner queries) {
+
+  /** Returns a report and logs the access. Empty if there is none that the user may read. */
+  public Optional<ReportView> view(TenantUser user, String reference, String review) {
+    return read(user, reference, review, (request, report) -> report);
+  }
+
+  /** Returns a report for printing, marked as a draft unless it is signed off. */
+  public Optional<GeneratedPaper> paper(TenantUser user, String reference, String review) {
+    return read(
+        user,
+        reference,
+        review,
+        (request, report) -> ReportPaper.of(report, LetterheadService.printed(request)));
+  }
+
+  /**
+   * Returns {@link ReportView#coveredQuestions()}. It shows none of the report's content, so it is
+   * not logged as reading the report.
+   */
+  public List<String> coveredQuestions(TenantUser user, String reference, String review) {
+    return queries
+        .<List<String>>ofCase(
+            user,
+            ReadKind.PAPER,
+            reference,
+            (request, opened) ->
+                new ReportViewBuilder(request, opened).of(review).map(ReportView::coveredQuestions),
+            (request, row, shown) -> {})
+        .orElse(List.of());
+  }
+
+  private <T> Optional<T> read(
+      TenantUser user,
+      String reference,
+      String review,
+      BiFunction<RequestContext, ReportView, T> result) {
+    return queries
+        .<Map.Entry<String, T>>ofCase(
+            user,
+            ReadKind.PAPER,
+            reference,
+            (request, opened) ->
+                new ReportViewBuilder(request, opened)
+                    .of(review)
+                    .map(
+                        report ->
+                            Map.entry(report.template().name(), result.apply(request, report))),
+            (request, row, shown) ->
+                request.accessLog().logPaper(request.caller(), shown.getKey(), false, row.id()))
+        .map(Map.Entry::getValue);
+  }
+
+  /**
+   * Executes a command. Saving a section that a colleague has saved in the meantime gives {@link
+   * Outcome.Changed} with their text.
+   */
+  public Outcome<ReportView> execute(
+      TenantUser user, String reference, ReportCommand command, CommandOptions options) {
+    return runner.write(
+        user,
+        command,
+        options,
+        Optional.of(reference),
+        context -> {
+          CaseCommandHandler handler = new CaseCommandHandler(context);
+          RequestContext.OpenedCase opened = handler.find(reference);
+          ReportView before = require(context.request(), opened, command.review());
+          List<JournalEvent> events = new ReportEventMapper(before).eventsFor(command);
+          if (events.isEmpty()) {
+            return new CommandRunner.Written<>(before, opened.row().reference());
+          }
+          handler.append(opened.row(), opened.journal(), events);
+          return new CommandRunner.Written<>(
+              require(context.request(), handler.find(reference), command.review()),
+              opened.row().reference());
+        },
+        where ->
+            view(user, where, command.review())
+                .<Outcome<ReportView>>map(Outcome.Done::new)
+                .orElseGet(() -> new Outcome.NotFound<>("report")));
+  }
+
+  private static ReportView require(
+      RequestContext request, RequestContext.OpenedCase opened, String review) {
+    return new ReportViewBuilder(request, opened)
+        .of(review)
+        .orElseThrow(() -> new RollbackException(new Outcome.NotFound<>("report")));
+  }
+
+  /** Returns the reports that the user has to sign off or change. */
+  public List<ReportTask> tasks(TenantUser user) {
+    return queries.read(user, ReportService::tasks).orElse(List.of());
+  }
+
+  /** Returns the caller's report tasks within an existing request. */
+  public static List<ReportTask> tasks(RequestContext request) {
+    List<ReportTask> tasks = new ArrayList<>();
+    for (ReportTaskRepository.ReportKey key :
+        request
+            .tx()
+            .repository(ReportTaskRepository.class)
+            .assignedTo(request.partnership(), request.person())) {
+      String review = key.review().split("/", 2)[0];
+      if (key.review().startsWith(review + ReportTaskRepository.SECTION)) {
+        if (request.hasAccess(key.caseId())) {
+          LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
+          tasks.addAll(
+              ReportTask.ofSections(
+                  loaded.assessment(), loaded.journal().entries(), request.person()));
+        }
+      } else if (request.reads(key.caseId(), review)) {
+        LoadedCase loaded = request.data().cases().load(key.caseId(), request.now());
+        if (!review.equals(key.review())) {
+          tasks.addAll(
+              ReportTask.ofReleases(
+                  loaded.assessment().reference().orElseThrow(),
+                  loaded.assessment(),
+                  loaded.journal().entries(),
+                  review,
+                  request.person()));
+          continue;
+        }
+        ReportTask.of(
+                loaded.assessment().reference().orElseThrow(),
+                loaded.assessment(),
+                loaded.journal().entries(),
+                key.review(),
+                request.person())
+            .ifPresent(tasks::add);
+      }
+    }
+    return tasks.stream().distinct().toList();
+  }
+}

@@ -1,0 +1,129 @@
+package org.candour.application.reviews.reports;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.body.Actor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.access.ReportAccess;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.reports.ReportStatus;
+
+/**
+ * A review's report as shown to a reader.
+ *
+ * @param sections the content; once submitted, as it was at the submission
+ * @param decided whether the decisions that it reports are final
+ * @param outdated whether the record has changed since the report was submitted
+ * @param signers the people to whom it can be sent for sign-off
+ */
+public record ReportView(
+    CaseView caseView,
+    ReviewStatus review,
+    ReportTemplate template,
+    ReportStatus status,
+    List<ReportSection> sections,
+    boolean decided,
+    boolean outdated,
+    List<PersonId> signers) {
+
+  public ReportView {
+    sections = List.copyOf(sections);
+    signers = List.copyOf(signers);
+  }
+
+  /** Who did something to the report, in which role and when. */
+  public record Act(String name, String role, Instant at) {
+
+    static Act of(JournalEntry entry, CaseView view) {
+      Actor actor = entry.metadata().by();
+      String id = actor.person().value();
+      return new Act(
+          view.names().getOrDefault(id, id), actor.capacity(), entry.metadata().recorded());
+    }
+  }
+
+  /** Whether a review has a report that this reader may see. */
+  public static boolean isAvailable(CaseView view, ReviewStatus review) {
+    return review.type().report().isPresent()
+        && view.toDeclare().isEmpty()
+        && view.reads(review.review())
+        && view.erased().isEmpty()
+        && ReportAccess.isUnrestricted(review, view.papers(), view.unseen());
+  }
+
+  public ReportStatus.State state() {
+    return status.state();
+  }
+
+  public Optional<ReportSection> section(String id) {
+    return sections.stream().filter(section -> section.id().equals(id)).findFirst();
+  }
+
+  public List<ReportSection> missingSections() {
+    return sections.stream().filter(ReportSection::isMissing).toList();
+  }
+
+  /** Returns the sending steps' questions that the written sections answer, once signed off. */
+  public List<String> coveredQuestions() {
+    return state() != ReportStatus.State.SIGNED_OFF
+        ? List.of()
+        : sections.stream()
+            .filter(section -> !section.isEmpty())
+            .flatMap(section -> section.template().covers().stream())
+            .toList();
+  }
+
+  public boolean canEdit() {
+    return isWritable() && (caseView.caller().inBusinessUnit() || signers.contains(reader()));
+  }
+
+  public boolean canSignOff() {
+    return isWritable() && status.awaitedChair().equals(Optional.of(reader()));
+  }
+
+  private boolean isWritable() {
+    return !caseView.caller().closed() && caseView.assessment().mistake().isEmpty();
+  }
+
+  public PersonId reader() {
+    return caseView.caller().who().person();
+  }
+
+  public String nameOf(PersonId person) {
+    return caseView.names().getOrDefault(person.value(), person.value());
+  }
+
+  /** Returns the sequence number that identifies the submitted version. */
+  public Optional<Long> submission() {
+    return status.fixedVersion().map(JournalEntry::place);
+  }
+
+  public Optional<Act> signOff() {
+    return status
+        .response()
+        .filter(entry -> state() == ReportStatus.State.SIGNED_OFF)
+        .map(entry -> Act.of(entry, caseView));
+  }
+
+  /** Returns who asked for changes, while those are outstanding. */
+  public Optional<Act> returned() {
+    return status
+        .response()
+        .filter(entry -> state() == ReportStatus.State.CHANGES_REQUESTED)
+        .map(entry -> Act.of(entry, caseView));
+  }
+
+  public Optional<String> requestedChanges() {
+    return status
+        .response()
+        .map(entry -> entry.what().answers().get(ReportEvent.ReportReturned.REASON))
+        .filter(reason -> returned().isPresent())
+        .map(Value::words);
+  }
+}

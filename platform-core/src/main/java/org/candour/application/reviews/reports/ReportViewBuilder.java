@@ -1,0 +1,132 @@
+package org.candour.application.reviews.reports;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.CaseViewBuilder;
+import org.candour.application.common.journal.Redactor;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.access.ReportSigners;
+import org.candour.engine.assessment.Assessment;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.reports.ReportStatus;
+
+/**
+ * Builds a {@link ReportView}. A submitted report is rebuilt from the entries before its
+ * submission, so later entries do not change what the chair signed, but an erasure reaches it.
+ */
+record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opened) {
+
+  /** Empty if the review has no report, or the caller may not read it. */
+  Optional<ReportView> of(String reviewId) {
+    CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
+    return view.assessment()
+        .review(reviewId)
+        .filter(review -> ReportView.isAvailable(view, review))
+        .map(review -> build(view, review, review.type().report().orElseThrow()));
+  }
+
+  private ReportView build(CaseView view, ReviewStatus review, ReportTemplate template) {
+    ReportStatus status = ReportStatus.of(review.review(), view.history());
+    List<ReportSection> current = sections(ReviewRecord.current(view, review), template, status);
+    List<ReportSection> shown =
+        status
+            .fixedVersion()
+            .flatMap(submission -> asSubmitted(review.review(), submission, status))
+            .orElse(current);
+    return new ReportView(
+        view,
+        review,
+        template,
+        status,
+        shown,
+        ReportStatus.isDecided(review, template),
+        !content(shown).equals(content(current)),
+        new ReportSigners(opened.caseFile(), opened.assessment(), review, template).all());
+  }
+
+  private Optional<List<ReportSection>> asSubmitted(
+      String reviewId, JournalEntry submission, ReportStatus status) {
+    Instant at = submission.metadata().recorded();
+    List<JournalEntry> earlier =
+        opened.journal().entries().stream()
+            .filter(entry -> entry.place() <= submission.place())
+            .toList();
+    Assessment then = Engine.assess(request.data().asCaseFile(opened.row().id(), earlier), at, at);
+    CaseView view =
+        new CaseViewBuilder(request)
+            .ofCase(opened.row().id(), opened.journal(), then, opened.assessment());
+    return view.assessment()
+        .review(reviewId)
+        .flatMap(
+            review ->
+                review
+                    .type()
+                    .report()
+                    .map(
+                        template ->
+                            sections(
+                                new ReviewRecord(view, review, submission.place()),
+                                template,
+                                status)));
+  }
+
+  private static List<List<Object>> content(List<ReportSection> sections) {
+    return sections.stream()
+        .map(
+            section ->
+                List.<Object>of(
+                    section.leadingTables(),
+                    section.genogram(),
+                    section.text(),
+                    section.trailingTables()))
+        .toList();
+  }
+
+  private List<ReportSection> sections(
+      ReviewRecord record, ReportTemplate template, ReportStatus status) {
+    ReportDrafter drafter = new ReportDrafter(record, template, record.view().framework().name());
+    // ages are fixed at submission, so that a birthday does not outdate the report
+    LocalDate agesOn =
+        LondonTime.dayOf(
+            status.fixedVersion().map(entry -> entry.metadata().recorded()).orElse(request.now()));
+    List<ReportSection> sections = new ArrayList<>();
+    for (ReportTemplate.Section section : template.sections()) {
+      Optional<JournalEntry> edit =
+          Optional.ofNullable(status.edits().get(section.id()))
+              .filter(
+                  entry -> entry.what().answers().containsKey(ReportEvent.ReportSectionSaved.TEXT));
+      String draft = drafter.text(section);
+      sections.add(
+          new ReportSection(
+              section,
+              sections.size() + 1,
+              drafter.leadingTables(section),
+              drafter.genogram(section, agesOn),
+              edit.map(ReportViewBuilder::savedText).orElse(draft),
+              drafter.trailingTables(section),
+              draft,
+              status.revision(section.id()),
+              edit.map(entry -> ReportView.Act.of(entry, record.view()))));
+    }
+    return sections;
+  }
+
+  private static String savedText(JournalEntry entry) {
+    Value text =
+        entry.what().answers().getOrDefault(ReportEvent.ReportSectionSaved.TEXT, new Value.Nil());
+    if (text.open() instanceof Value.Erased) {
+      return Redactor.MARKER;
+    }
+    return text.open() instanceof Value.Text saved ? saved.text() : "";
+  }
+}

@@ -1,7 +1,0 @@
-package org.candour.application.store;
-
-import java.time.Instant;
-import org.candour.domain.tenancy.PersonId;
-
-/** A pending request for access to a case. */
-public record AccessRequestRow(String caseReference, PersonId person, Instant askedAt) {}

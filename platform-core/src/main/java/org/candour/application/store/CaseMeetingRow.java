@@ -1,4 +1,0 @@
-package org.candour.application.store;
-
-/** A meeting paired with its agenda item for the queried case. */
-public record CaseMeetingRow(MeetingRow meeting, MeetingItemRow item) {}

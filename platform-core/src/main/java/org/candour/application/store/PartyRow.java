@@ -1,7 +1,0 @@
-package org.candour.application.store;
-
-import java.time.LocalDate;
-import java.util.Optional;
-
-/** A party to a case, identified by its code, with an optional end date (inclusive). */
-public record PartyRow(String party, Optional<LocalDate> until) {}

@@ -1,7 +1,0 @@
-package org.candour.application.store;
-
-import java.time.Instant;
-import org.candour.domain.tenancy.PartnershipId;
-
-/** A partnership (tenant) registered on this service. */
-public record StoredPartnership(PartnershipId id, String name, Instant openedAt) {}

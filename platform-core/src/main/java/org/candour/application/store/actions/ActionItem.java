@@ -1,8 +1,0 @@
-package org.candour.application.store.actions;
-
-/**
- * An action in a cross-case list, with its case reference.
- *
- * @param theirs whether it is assigned to the caller
- */
-public record ActionItem(String reference, ActionRow row, boolean theirs) {}

@@ -1,5 +1,0 @@
-/** The repository and row types for listing actions across cases. */
-@NullMarked
-package org.candour.application.store.actions;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The repository that finds the drafts and notes that an erasure must redact. */
-@NullMarked
-package org.candour.application.store.erasure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Imported history: past reviews with their findings, recommendations and actions. */
-@NullMarked
-package org.candour.application.store.history;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The repositories for findings, bulletins, learning events and surveys. */
-@NullMarked
-package org.candour.application.store.learning;
-
-import org.jspecify.annotations.NullMarked;

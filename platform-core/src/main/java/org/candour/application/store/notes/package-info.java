@@ -1,5 +1,0 @@
-/** Row types for users' private notes and personal tasks. */
-@NullMarked
-package org.candour.application.store.notes;
-
-import org.jspecify.annotations.NullMarked;

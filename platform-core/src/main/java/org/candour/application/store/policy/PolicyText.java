@@ -1,8 +1,0 @@
-package org.candour.application.store.policy;
-
-/**
- * The source text of a policy, with its examples.
- *
- * @param examples a separate document; empty if there is none
- */
-public record PolicyText(String text, String examples) {}

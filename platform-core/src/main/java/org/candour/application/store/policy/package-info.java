@@ -1,7 +1,0 @@
-/**
- * The repository and row types for policy editing: drafts with all their revisions, and examples.
- */
-@NullMarked
-package org.candour.application.store.policy;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-package org.candour.application.store.progress;
-
-import org.candour.domain.criteria.CaseSubject;
-
-/** An open task with the case that it belongs to. */
-public record OpenTaskItem(String caseId, String reference, CaseSubject about, OpenTaskRow row) {}

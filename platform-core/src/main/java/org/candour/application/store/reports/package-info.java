@@ -1,5 +1,0 @@
-/** The repositories for report tasks and the letterhead. */
-@NullMarked
-package org.candour.application.store.reports;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package org.candour.application.store.returns;
-
-/**
- * Identifies the return that one agency owes in one step.
- *
- * @param subject the case id
- */
-public record ReturnKey(String subject, String review, String step, String agency) {}

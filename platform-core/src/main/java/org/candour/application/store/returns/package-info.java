@@ -1,5 +1,0 @@
-/** The repository and row types for draft agency returns. */
-@NullMarked
-package org.candour.application.store.returns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The stored summaries of cases, for charts and reports. */
-@NullMarked
-package org.candour.application.store.summary;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Subject access requests: searching for a person, the bundle and its redacted copy. */
-@NullMarked
-package org.candour.application.subjectaccess;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The reviews, recommendations and actions that charts and reports count, live and imported. */
-@NullMarked
-package org.candour.application.summary;
-
-import org.jspecify.annotations.NullMarked;

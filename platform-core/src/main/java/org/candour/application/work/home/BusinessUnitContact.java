@@ -1,0 +1,54 @@
+package org.candour.application.work.home;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.request.CapacityFormatter;
+import org.candour.application.common.request.PartnershipData;
+import org.candour.application.common.request.RequestContext;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.CaseFile;
+import org.candour.engine.people.InvitedPerson;
+import org.candour.engine.validation.Authority;
+
+/** The member of the business unit whom an agency contact can ask for help. */
+public record BusinessUnitContact(String name, String role, Optional<String> telephone) {
+
+  /**
+   * Prefers a member with a telephone number, and among those the one who last worked on the case.
+   *
+   * @param caseFile the case concerned, if any. A member with a conflict of interest in it is never
+   *     chosen
+   */
+  static Optional<BusinessUnitContact> find(RequestContext request, Optional<CaseFile> caseFile) {
+    PartnershipData data = request.data();
+    Set<PersonId> excluded =
+        caseFile.map(file -> Engine.access(file).excluded().keySet()).orElse(Set.of());
+    List<PersonId> authors =
+        caseFile.stream()
+            .flatMap(file -> file.journal().stream())
+            .map(entry -> entry.metadata().by().person())
+            .toList();
+    return Authority.at(request.now(), data.history(), data.appointments())
+        .businessUnitMembers()
+        .stream()
+        .filter(person -> !excluded.contains(person) && !InvitedPerson.isProvisional(person))
+        .min(
+            Comparator.comparing((PersonId person) -> data.telephone(person).isEmpty())
+                .thenComparingInt(person -> -authors.lastIndexOf(person))
+                .thenComparing(PersonId::value))
+        .map(
+            person ->
+                new BusinessUnitContact(
+                    data.names().getOrDefault(person.value(), person.value()),
+                    CapacityFormatter.of(
+                        person,
+                        data,
+                        request.caller().framework(),
+                        LondonTime.dayOf(request.now())),
+                    data.telephone(person)));
+  }
+}

@@ -1,0 +1,171 @@
+package org.candour.application.work.home;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.HomeListRepository;
+import org.candour.application.common.store.HomeListRepository.HomeList;
+import org.candour.application.common.store.progress.ProgressRepository;
+import org.candour.application.common.store.progress.ReviewItem;
+import org.candour.application.policy.PolicyApprovers;
+import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.application.reviews.documents.DocumentService;
+import org.candour.application.reviews.reports.ReportService;
+import org.candour.application.work.worklist.ListService;
+import org.candour.application.work.worklist.OpenTaskQuery;
+import org.candour.application.work.worklist.VisibleProgress;
+import org.candour.application.work.worklist.WorkListQueries;
+import org.candour.domain.body.Register;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.ReviewTimeliness;
+
+/**
+ * Builds the {@link HomeView}, running only the queries that the caller's role needs.
+ *
+ * @param withRows the lists that are worth reading
+ */
+record HomeQuery(
+    RequestContext request,
+    WorkListQueries lists,
+    AccessScope to,
+    Set<HomeList> withRows,
+    AssignedActionQuery actions) {
+  /** The dated tasks, and the undated ones, shown beside other content. */
+  private static final int TASKS = 6;
+
+  /** The same for an agency contact, whose home page is only their tasks. */
+  private static final int REQUESTS = 25;
+
+  private static final int MAX_APPROVALS = 100;
+  private static final int NEWCOMER_DAYS = 14;
+  private static final int CALENDAR_DAYS = 37;
+  private static final int MEMBER_MEETING_DAYS = 120;
+
+  /** The most reviews that are checked against their journals for the timeliness figure. */
+  private static final int MAX_CHECKED = 10;
+
+  static HomeQuery of(RequestContext request) {
+    WorkListQueries lists = new WorkListQueries(request);
+    Set<HomeList> withRows =
+        request
+            .tx()
+            .repository(HomeListRepository.class)
+            .withRows(request.partnership(), request.person());
+    AccessScope scope = lists.owingScope();
+    return new HomeQuery(
+        request,
+        lists,
+        withRows.contains(HomeList.EXCLUSIONS) ? scope : scope.excludedFromNoCase(),
+        withRows,
+        AssignedActionQuery.withOverdue(request));
+  }
+
+  static boolean requiresDeclarations(RequestContext request) {
+    return request.data().history().versions().stream()
+        .anyMatch(framework -> !framework.access().declarations().isEmpty());
+  }
+
+  HomeView view() {
+    PrimaryRole role = request.caller().role();
+    boolean contact = role == PrimaryRole.AGENCY_CONTACT;
+    boolean chair = role == PrimaryRole.CHAIR;
+    Instant end =
+        LondonTime.endOf(today().plusDays(to.everyCase() ? CALENDAR_DAYS : MEMBER_MEETING_DAYS));
+    MeetingsAheadQuery ahead = new MeetingsAheadQuery(request, to);
+    List<ListRows.MeetingRow> meetings = ahead.until(end);
+    return new HomeView(
+        request.caller(),
+        request.now(),
+        isNewcomer(),
+        tasks(contact ? REQUESTS : TASKS),
+        pending(chair),
+        to.everyCase() || chair ? new LiveReviewQuery(lists, to).find(end) : LiveReviews.NONE,
+        meetings,
+        to.everyCase() ? Optional.empty() : meetings.stream().findFirst().map(ahead::details),
+        request.caller().inBusinessUnit() ? overdueActions() : List.of(),
+        chair ? timeliness() : Optional.empty(),
+        contact || role == PrimaryRole.REVIEWER
+            ? BusinessUnitContact.find(request, Optional.empty())
+            : Optional.empty());
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(request.now());
+  }
+
+  private boolean isNewcomer() {
+    LocalDate since = today().minusDays(NEWCOMER_DAYS);
+    return request.data().appointments().all().stream()
+        .filter(appointment -> appointment.person().equals(request.person()))
+        .allMatch(appointment -> appointment.from().isAfter(since));
+  }
+
+  HomeView.Tasks tasks(int most) {
+    ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, actions, most);
+    List<ListRows.OpenTask> undated =
+        new OpenTaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
+    return new HomeView.Tasks(
+        dated.rows(),
+        undated.stream().limit(most).toList(),
+        dated.total() + undated.size(),
+        dated.more() || undated.size() == ListService.MAX_UNDATED);
+  }
+
+  HomeView.Pending pending(boolean withApprovals) {
+    return new HomeView.Pending(
+        request.caller().inBusinessUnit() && withRows.contains(HomeList.ACCESS_REQUESTS)
+            ? lists.requests(to)
+            : List.of(),
+        lists.recordsToConfirm(),
+        withRows.contains(HomeList.SUBMITTED_DRAFTS)
+            ? new PolicyApprovers(request).toApprove()
+            : Optional.empty(),
+        withApprovals ? new OpenTaskQuery(request, to).approvals(MAX_APPROVALS) : List.of(),
+        withRows.contains(HomeList.REPORT_TASKS) ? ReportService.tasks(request) : List.of(),
+        withRows.contains(HomeList.COMMENT_TASKS) ? DocumentService.tasks(request) : List.of());
+  }
+
+  private List<HomeView.AgencyCount> overdueActions() {
+    Map<String, Integer> counts = new TreeMap<>();
+    actions.overdue().forEach(item -> counts.merge(item.row().agency(), 1, Integer::sum));
+    Register register = request.caller().framework().register();
+    return counts.entrySet().stream()
+        .map(
+            count ->
+                new HomeView.AgencyCount(
+                    count.getKey(), register.agencyName(count.getKey()), count.getValue()))
+        .sorted(Comparator.comparingInt(HomeView.AgencyCount::count).reversed())
+        .toList();
+  }
+
+  /** Where declarations are required, a review counts only once the caller has made them. */
+  private Optional<HomeView.Timeliness> timeliness() {
+    boolean checked = requiresDeclarations(request);
+    int most = checked ? MAX_CHECKED : ListRows.COUNT_CAP;
+    List<ReviewItem> items =
+        request
+            .tx()
+            .repository(ProgressRepository.class)
+            .concludedSince(request.partnership(), to, today().withDayOfYear(1), most);
+    List<ReviewTimeliness> results =
+        (checked
+                ? new VisibleProgress(request, to)
+                    .check(items).stream().map(VisibleProgress.Review::row)
+                : items.stream().map(ReviewItem::row))
+            .flatMap(row -> row.timeliness().stream())
+            .toList();
+    int onTime = (int) results.stream().filter(ReviewTimeliness::onTime).count();
+    return results.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new HomeView.Timeliness(onTime, results.size(), items.size() == most));
+  }
+}

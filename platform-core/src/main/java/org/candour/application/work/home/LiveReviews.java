@@ -1,0 +1,66 @@
+package org.candour.application.work.home;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.progress.OpenTaskRow;
+import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.engine.progress.ClockSnapshot;
+
+/**
+ * The most urgent live reviews that a user may see. A count above its cap means only that the cap
+ * was exceeded.
+ *
+ * @param total the number of live reviews, capped at {@link ListRows#COUNT_CAP}
+ * @param pastLimit how many are past their time limit or target, capped at {@link #ALERT_CAP}
+ * @param overdueReturns the number of overdue returns, capped likewise
+ * @param limits the time limits that end in the next five weeks, soonest first
+ * @param moreLimits whether later time limits were left out
+ */
+public record LiveReviews(
+    List<Review> rows,
+    long total,
+    long pastLimit,
+    long overdueReturns,
+    List<TimeLimit> limits,
+    boolean moreLimits) {
+  public static final int ALERT_CAP = 100;
+  public static final LiveReviews NONE = new LiveReviews(List.of(), 0, 0, 0, List.of(), false);
+
+  /**
+   * One review.
+   *
+   * @param subject the name or initials of the case's subject; may be empty
+   * @param meeting its next meeting or, if there is none, its last
+   * @param needsMeeting whether a body has yet to decide it
+   */
+  public record Review(
+      String reference,
+      String subject,
+      String typeName,
+      ReviewProgressRow progress,
+      Optional<ClockSnapshot.Reading> clock,
+      Optional<MeetingRow> meeting,
+      boolean needsMeeting,
+      Optional<NextTask> nextTask) {}
+
+  /**
+   * A review's most urgent task, regardless of its owner.
+   *
+   * @param agencies for returns, the names of the overdue agencies or, if none is, the outstanding
+   *     ones
+   * @param lateBy how late it is, such as "2 working days"
+   * @param reportTask if the task is to send a report that is not signed off, the name of what has
+   *     to be done first
+   */
+  public record NextTask(
+      OpenTaskRow task,
+      List<String> agencies,
+      Optional<String> lateBy,
+      Optional<String> reportTask,
+      Optional<MeetingRow> meeting) {}
+
+  /** The end of a review's clock. */
+  public record TimeLimit(String reference, String subject, String caption, LocalDate day) {}
+}

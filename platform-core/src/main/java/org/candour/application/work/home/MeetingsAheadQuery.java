@@ -1,0 +1,91 @@
+package org.candour.application.work.home;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.Ids;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.meetings.packs.PackRepository;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.time.LondonTime;
+
+/** Finds the meetings ahead that concern the caller, and what they need for the next one. */
+record MeetingsAheadQuery(RequestContext request, AccessScope to) {
+  /** The most cases on an agenda that are checked for outstanding declarations. */
+  private static final int MAX_CHECKED = 10;
+
+  /**
+   * Returns every meeting for the business unit and the scrutineer. Others get those of their own
+   * bodies and those with an item that they can see.
+   */
+  List<ListRows.MeetingRow> until(Instant end) {
+    LocalDate today = LondonTime.dayOf(request.now());
+    Owner.ResolutionContext seats =
+        request
+            .caller()
+            .framework()
+            .seats(request.data().appointments().at(request.now()), Facts.none());
+    Map<String, Boolean> member = new HashMap<>();
+    return request
+        .tx()
+        .meetings()
+        .between(request.partnership(), to, LondonTime.startOf(today), end)
+        .stream()
+        .filter(meeting -> !meeting.cancelled())
+        .filter(
+            meeting ->
+                to.everyCase()
+                    || meeting.items() > 0
+                    || member.computeIfAbsent(
+                        meeting.body(),
+                        body ->
+                            new Owner.OfBody(body, body).isHeldBy(request.person(), today, seats)))
+        .map(this::row)
+        .toList();
+  }
+
+  private ListRows.MeetingRow row(MeetingRow meeting) {
+    return new ListRows.MeetingRow(
+        meeting.body(),
+        request.bodyName(meeting.body()),
+        meeting.meeting(),
+        meeting.starts(),
+        meeting.items(),
+        request.data().calendar().closed(LondonTime.dayOf(meeting.startsAt())));
+  }
+
+  HomeView.NextMeeting details(ListRows.MeetingRow meeting) {
+    String about = new PackTarget.OfMeeting(meeting.body(), meeting.meeting()).about();
+    return new HomeView.NextMeeting(
+        meeting,
+        !request
+            .tx()
+            .repository(PackRepository.class)
+            .of(request.partnership(), Ids.ofBody(meeting.body()), about)
+            .isEmpty(),
+        toDeclare(meeting));
+  }
+
+  private List<String> toDeclare(ListRows.MeetingRow meeting) {
+    if (!HomeQuery.requiresDeclarations(request)) {
+      return List.of();
+    }
+    return request
+        .tx()
+        .cases()
+        .atMeeting(request.partnership(), meeting.body(), meeting.meeting())
+        .stream()
+        .limit(MAX_CHECKED)
+        .flatMap(row -> request.open(row).stream())
+        .filter(opened -> !opened.undeclared().isEmpty())
+        .map(opened -> opened.row().reference())
+        .toList();
+  }
+}

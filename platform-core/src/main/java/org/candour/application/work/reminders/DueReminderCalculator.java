@@ -1,0 +1,132 @@
+package org.candour.application.work.reminders;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.candour.application.common.store.DueItem;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Determines which reminder is due today. Uses the policy in force or, for a step with its own
+ * reminder schedule, the version that its review uses.
+ */
+record DueReminderCalculator(MailEnqueuer context) {
+  /**
+   * Reminders missed by more days than this are not sent. The item still appears on its owner's
+   * work list.
+   */
+  private static final int MAX_DAYS_LATE = 7;
+
+  private LocalDate today() {
+    return LondonTime.dayOf(context.now());
+  }
+
+  ReminderSchedule defaultSchedule() {
+    return context
+        .data()
+        .history()
+        .on(today())
+        .map(Framework::reminders)
+        .orElseGet(ReminderSchedule::defaults);
+  }
+
+  /**
+   * Returns the schedules specific to the matching steps, across every version that a case may use.
+   */
+  private Stream<ReminderSchedule> stepSchedules(Predicate<String> steps) {
+    return context.data().history().versions().stream()
+        .flatMap(version -> version.pathways().stream())
+        .flatMap(type -> type.mails().entrySet().stream())
+        .filter(entry -> steps.test(entry.getKey()))
+        .flatMap(entry -> entry.getValue().reminders().stream());
+  }
+
+  private List<ReminderSchedule> all() {
+    return Stream.concat(Stream.of(defaultSchedule()), stepSchedules(step -> true)).toList();
+  }
+
+  private int most(ToIntFunction<ReminderSchedule> days) {
+    return all().stream().mapToInt(days).max().orElse(0);
+  }
+
+  boolean notifiesOthers() {
+    return all().stream().anyMatch(ReminderSchedule::notifiesOthers);
+  }
+
+  /** Returns the first day that is too far ahead for any reminder. */
+  LocalDate windowEnd() {
+    return context.data().calendar().after(today(), most(ReminderSchedule::longestBefore) + 1);
+  }
+
+  /** Returns the earliest deadline that can still get a reminder. */
+  LocalDate windowStart() {
+    LocalDate day = today();
+    for (int left = most(ReminderSchedule::longestAfter); left > 0; left--) {
+      do {
+        day = day.minusDays(1);
+      } while (!context.data().calendar().isWorkingDay(day));
+    }
+    return day.minusDays(MAX_DAYS_LATE);
+  }
+
+  /**
+   * Returns the reminder due for an item. An item due at a specific time today gets none once that
+   * time has passed.
+   */
+  Optional<Reminder> dueReminder(DueItem item) {
+    LocalDate last = LondonTime.lastDay(item.row().dueAt());
+    return last.equals(today()) && !item.row().dueAt().isAfter(context.now())
+        ? Optional.empty()
+        : dueReminder(of(item), last);
+  }
+
+  /**
+   * Returns the item's schedule. Loads the case only if the step has its own schedule in some
+   * version.
+   */
+  private ReminderSchedule of(DueItem item) {
+    String step = item.row().step();
+    return stepSchedules(step::equals).findAny().isEmpty()
+        ? defaultSchedule()
+        : context
+            .data()
+            .cases()
+            .load(item.subject(), context.now())
+            .assessment()
+            .review(item.row().review().orElse(ReviewType.OF_CASE))
+            .flatMap(review -> review.type().mails(step).reminders())
+            .orElseGet(this::defaultSchedule);
+  }
+
+  /** Returns the reminder due today for a deadline with the given last day. */
+  Optional<Reminder> dueReminder(ReminderSchedule schedule, LocalDate last) {
+    return last.isBefore(today())
+        ? schedule
+            .after(workingDaysBetween(last, today()))
+            .filter(
+                reminder ->
+                    !context
+                        .data()
+                        .calendar()
+                        .after(last, reminder.days())
+                        .isBefore(today().minusDays(MAX_DAYS_LATE)))
+        : schedule.before(workingDaysBetween(today(), last));
+  }
+
+  /** Counts the working days after {@code from}, up to and including {@code to}. */
+  private int workingDaysBetween(LocalDate from, LocalDate to) {
+    return (int)
+        from.plusDays(1)
+            .datesUntil(to.plusDays(1))
+            .filter(context.data().calendar()::isWorkingDay)
+            .count();
+  }
+}

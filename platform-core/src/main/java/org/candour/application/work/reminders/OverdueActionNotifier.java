@@ -1,0 +1,98 @@
+package org.candour.application.work.reminders;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.LoadedCase;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.actions.ActionFilter;
+import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.messaging.mail.ActionNotifier;
+import org.candour.application.messaging.mail.MailEnqueuer;
+import org.candour.application.messaging.mail.MailKind;
+import org.candour.application.reviews.actions.ActionAccessPolicy;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.actions.ActionOwners;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.participants.ActionDissemination;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Notifies the people that the policy names, other than the owner, of an overdue action. Those to
+ * whom the plan is passed on are notified once, and any additional reminder recipients at each
+ * reminder.
+ */
+record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedules) {
+
+  void notifyRecipients(RequestContext request) {
+    for (ActionItem item :
+        new ActionAccessPolicy(request)
+            .list(ActionFilter.open().before(LondonTime.dayOf(context.now())))) {
+      schedules
+          .dueReminder(schedules.defaultSchedule(), item.row().by())
+          .filter(Reminder::overdue)
+          .ifPresent(reminder -> notifyRecipients(item, reminder));
+    }
+  }
+
+  private void notifyRecipients(ActionItem item, Reminder reminder) {
+    LoadedCase loaded = context.data().cases().load(item.row().caseId(), context.now());
+    loaded
+        .assessment()
+        .plan()
+        .action(item.row().action())
+        .ifPresent(
+            action ->
+                loaded
+                    .assessment()
+                    .review(action.review())
+                    .ifPresent(review -> notifyRecipients(item, reminder, loaded, review, action)));
+  }
+
+  private void notifyRecipients(
+      ActionItem item,
+      Reminder reminder,
+      LoadedCase loaded,
+      ReviewStatus review,
+      ActionStatus action) {
+    Authority authority =
+        Authority.at(context.now(), context.data().history(), context.data().appointments());
+    ActionOwners owners = ActionOwners.of(loaded.caseFile(), authority);
+    String day = item.row().by().toString();
+    Set<PersonId> passedOn =
+        resolveRecipients(
+            new ActionDissemination(review, loaded.assessment().plan()).recipientsOf(action),
+            loaded,
+            review);
+    Set<PersonId> additional = resolveRecipients(reminder.tells(), loaded, review);
+    additional.removeIf(
+        person -> reminder.ofThatAgency() && !authority.represents(person, action.agency()));
+    passedOn.removeIf(person -> owners.includes(person, action));
+    additional.removeIf(person -> owners.includes(person, action));
+    notifyRecipients(passedOn, item, day);
+    notifyRecipients(additional, item, ReminderService.occurrence(day, reminder));
+  }
+
+  private static Set<PersonId> resolveRecipients(
+      Collection<Owner> recipients, LoadedCase loaded, ReviewStatus review) {
+    return recipients.stream()
+        .flatMap(
+            who -> Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private void notifyRecipients(Set<PersonId> people, ActionItem item, String occurrence) {
+    context.enqueue(
+        people.stream().sorted(Comparator.comparing(PersonId::value)).toList(),
+        MailKind.UNDONE,
+        item.row().caseId(),
+        ActionNotifier.outboxKey(item.row().action()),
+        occurrence);
+  }
+}

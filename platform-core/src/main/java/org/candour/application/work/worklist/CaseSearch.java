@@ -1,0 +1,361 @@
+package org.candour.application.work.worklist;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentSearch;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.MeetingRow;
+import org.candour.application.common.store.PageOfCases;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.work.search.Batches;
+import org.candour.application.work.search.MeetingContent;
+import org.candour.application.work.search.NotSearched;
+import org.candour.application.work.search.SearchCandidates;
+import org.candour.application.work.search.SearchResults;
+import org.candour.application.work.search.SearchResults.MeetingMatch;
+import org.candour.application.work.search.SearchableText;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.SearchNormaliser;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.family.FamilyMember;
+
+/**
+ * Finds cases by name, date of birth or text, and meetings by their minutes and files.
+ *
+ * <p>A case counts only if it matches in the user's own view of it, so neither results nor totals
+ * reveal anything hidden. Views are built in batches, one transaction each, which bounds memory.
+ * The same transaction writes each match to the case's access log.
+ */
+record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser who) {
+  /** How many views are built in one transaction. */
+  private static final int VIEW_BATCH = 50;
+
+  /** How many cases one SQL statement filters. */
+  private static final int FILTER_BATCH = 1_000;
+
+  private static final int MIN_WORD_LENGTH = 2;
+  private static final Set<String> FILLER_WORDS = Set.of("case", "the", "no", "number", "re");
+  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}");
+
+  private record Match(CaseRow row, ListRows.Found found) {}
+
+  private record Matches(List<Match> cases, List<MeetingMatch> meetings) {
+    static Matches ofCases(List<Match> cases) {
+      return new Matches(cases, List.of());
+    }
+  }
+
+  /** Matches in meetings: by case id for a case's item, otherwise by meeting. */
+  private record MeetingMatches(Map<String, ListRows.Found> byCase, List<MeetingMatch> general) {}
+
+  /** One page of results. Counting stops at {@link ListRows#COUNT_CAP}, or just past the page. */
+  SearchResults search(String typed, int page) {
+    long limit = Math.max(ListRows.COUNT_CAP, (page + 1L) * PageOfCases.SIZE);
+    Matches matches = find(accessibleCases(), typed, limit + 1);
+    ListRows.Page<Match> cases = ListRows.Page.of(matches.cases(), page, PageOfCases.SIZE);
+    return new SearchResults(
+        new ListRows.Page<>(
+            read(request -> rows(request, cases.rows())),
+            page,
+            PageOfCases.SIZE,
+            Math.min(cases.total(), limit),
+            cases.total() > limit),
+        ListRows.Page.of(matches.meetings(), page, PageOfCases.SIZE),
+        NotSearched.BY_CASE_SEARCH);
+  }
+
+  /** All cases about a person who seems to be this one, then those that share a family member. */
+  List<ListRows.CaseRow> about(CaseSubject person, List<CaseSubject> relatives) {
+    List<CaseSubject> family =
+        Stream.concat(Stream.of(person), relatives.stream())
+            .filter(each -> !each.names().isEmpty() && RelativeSearch.isDistinctive(each))
+            .toList();
+    if (person.names().isEmpty() && family.isEmpty()) {
+      return List.of();
+    }
+    List<CaseRow> cases = accessibleCases();
+    List<Match> matches =
+        new ArrayList<>(bySubject(cases, person::mayBeSamePerson, Long.MAX_VALUE));
+    matches.addAll(
+        byFamily(
+            without(cases, matches),
+            family.stream().flatMap(RelativeSearch::cluesTo).toList(),
+            other -> family.stream().anyMatch(other::mayBeSamePerson),
+            Long.MAX_VALUE));
+    return read(request -> rows(request, matches));
+  }
+
+  private static List<CaseRow> without(List<CaseRow> cases, List<Match> matches) {
+    Set<String> found = matches.stream().map(match -> match.row().id()).collect(Collectors.toSet());
+    return cases.stream().filter(row -> !found.contains(row.id())).toList();
+  }
+
+  /** The cases in which any member of the family matches. */
+  private List<Match> byFamily(
+      List<CaseRow> cases, List<String> clues, Predicate<CaseSubject> isMeant, long limit) {
+    if (cases.isEmpty() || limit <= 0) {
+      return List.of();
+    }
+    Set<String> candidates =
+        queries
+            .read(who, request -> new RelativeSearch(request).candidates(clues))
+            .orElse(Set.of());
+    Set<String> asSubject =
+        cases.stream()
+            .filter(row -> isMeant.test(row.about()))
+            .map(CaseRow::id)
+            .collect(Collectors.toSet());
+    return confirm(
+        cases.stream()
+            .filter(row -> candidates.contains(row.id()) || asSubject.contains(row.id()))
+            .toList(),
+        view ->
+            view.family().members().stream()
+                    .filter(member -> !member.isSubject() || asSubject.contains(view.id()))
+                    .map(FamilyMember::identity)
+                    .anyMatch(isMeant)
+                ? Optional.of(ListRows.Found.byRelative())
+                : Optional.empty(),
+        limit);
+  }
+
+  private List<CaseRow> accessibleCases() {
+    return read(request -> new SearchCandidates(request).accessibleCases());
+  }
+
+  private static List<ListRows.CaseRow> rows(RequestContext request, List<Match> matches) {
+    return new WorkListQueries(request)
+        .rows(
+            matches.stream().map(Match::row).toList(),
+            matches.stream().collect(Collectors.toMap(match -> match.row().id(), Match::found)));
+  }
+
+  /** A date is tried as a date of birth first, then as text. */
+  private Matches find(List<CaseRow> cases, String typed, long limit) {
+    List<Match> born =
+        BirthDateQuery.find(typed)
+            .map(
+                day ->
+                    byBirth(cases, day, significantWords(BirthDateQuery.withoutDate(typed)), limit))
+            .orElse(List.of());
+    return born.isEmpty() ? byWords(cases, typed, limit) : Matches.ofCases(born);
+  }
+
+  private List<Match> byBirth(List<CaseRow> cases, String day, List<String> words, long limit) {
+    Predicate<CaseSubject> isBorn = subject -> subject.born().equals(Optional.of(day));
+    Predicate<CaseSubject> isMeant = isBorn.and(subject -> subject.matchesName(words));
+    List<Match> exact = new ArrayList<>(bySubject(cases, isMeant, limit));
+    List<String> stored = BirthDateQuery.date(day).map(LocalDate::toString).stream().toList();
+    exact.addAll(byFamily(without(cases, exact), stored, isMeant, limit - exact.size()));
+    return exact.isEmpty()
+        ? bySubject(cases, isBorn.and(subject -> subject.matchesNameFuzzily(words)), limit)
+        : exact;
+  }
+
+  private Matches byWords(List<CaseRow> cases, String typed, long limit) {
+    List<String> significant = significantWords(typed);
+    // A person may be called Case, No or Re.
+    List<String> words = significant.isEmpty() ? SearchNormaliser.terms(typed) : significant;
+    List<Match> numbered = byNumber(cases, words);
+    if (!numbered.isEmpty() || words.stream().noneMatch(word -> word.length() >= MIN_WORD_LENGTH)) {
+      return Matches.ofCases(numbered);
+    }
+    List<Match> matches =
+        new ArrayList<>(bySubject(cases, subject -> subject.matchesName(words), limit));
+    matches.addAll(
+        byFamily(
+            without(cases, matches),
+            List.of(String.join(" ", words), typed),
+            person -> person.matchesName(words),
+            limit - matches.size()));
+    List<CaseRow> others = without(cases, matches);
+    Predicate<String> matcher =
+        text ->
+            !significant.isEmpty()
+                && SearchNormaliser.isIn(SearchNormaliser.searchable(text), words);
+    AttachmentSearch.Matches inFiles =
+        significant.isEmpty()
+            ? AttachmentSearch.Matches.NONE
+            : attachments.containing(who.partnership(), words);
+    MeetingMatches meetings = inMeetings(matcher, inFiles);
+    matches.addAll(
+        byText(others, typed, matcher, inFiles, meetings.byCase(), limit - matches.size()));
+    return new Matches(
+        matches.isEmpty()
+            ? bySubject(cases, subject -> subject.matchesNameFuzzily(words), limit)
+            : matches,
+        meetings.general());
+  }
+
+  /** Without the filler in "the Hawthorn case" or "case 12". */
+  private static List<String> significantWords(String typed) {
+    return SearchNormaliser.terms(typed).stream()
+        .filter(word -> !FILLER_WORDS.contains(word))
+        .toList();
+  }
+
+  /** By the number at the end of a reference, of any year. */
+  private static List<Match> byNumber(List<CaseRow> cases, List<String> words) {
+    if (words.size() != 1 || !NUMBER.matcher(words.get(0)).matches()) {
+      return List.of();
+    }
+    String suffix = String.format(Locale.ROOT, "-%04d", Integer.parseInt(words.get(0)));
+    return cases.stream()
+        .filter(row -> row.reference().endsWith(suffix))
+        .map(row -> new Match(row, ListRows.Found.byName()))
+        .toList();
+  }
+
+  private List<Match> bySubject(List<CaseRow> cases, Predicate<CaseSubject> isMeant, long limit) {
+    return confirm(
+        cases.stream().filter(row -> isMeant.test(row.about())).toList(),
+        view ->
+            isMeant.test(CaseSubject.of(view.assessment().facts()))
+                ? Optional.of(ListRows.Found.byName())
+                : Optional.empty(),
+        limit);
+  }
+
+  private List<Match> byText(
+      List<CaseRow> cases,
+      String typed,
+      Predicate<String> matcher,
+      AttachmentSearch.Matches inFiles,
+      Map<String, ListRows.Found> inMinutes,
+      long limit) {
+    Set<String> inNotes =
+        queries
+            .read(who, request -> new SearchCandidates(request).casesWithOwnNote(matcher))
+            .orElse(Set.of());
+    Set<String> candidates = new HashSet<>(storedTextMatches(cases, typed));
+    candidates.addAll(inNotes);
+    candidates.addAll(inFiles.subjects());
+    candidates.addAll(inMinutes.keySet());
+    return confirm(
+        cases.stream().filter(row -> candidates.contains(row.id())).toList(),
+        view ->
+            newestEntry(view, matcher, inFiles.entriesIn(view.history()))
+                .or(() -> Optional.ofNullable(inMinutes.get(view.id())))
+                .or(
+                    () ->
+                        Optional.of(ListRows.Found.inOwnNote())
+                            .filter(note -> inNotes.contains(view.id()))),
+        limit);
+  }
+
+  private static Optional<ListRows.Found> newestEntry(
+      CaseView view, Predicate<String> matcher, Set<Long> withFile) {
+    return view.history().stream()
+        .sorted(Comparator.comparing(JournalEntry::place).reversed())
+        .filter(entry -> withFile.contains(entry.place()) || SearchableText.matches(entry, matcher))
+        .findFirst()
+        .map(entry -> ListRows.Found.in(entry.place(), view.words().title(entry)));
+  }
+
+  /** The ids of the cases in which the database finds all the words in one stored value. */
+  private List<String> storedTextMatches(List<CaseRow> cases, String typed) {
+    List<String> words =
+        Arrays.stream(typed.split("[^\\p{L}\\p{M}\\p{N}]+"))
+            .filter(
+                word ->
+                    word.length() >= MIN_WORD_LENGTH
+                        && !FILLER_WORDS.contains(SearchNormaliser.of(word)))
+            .toList();
+    List<String> matching = new ArrayList<>();
+    for (List<CaseRow> batch : Batches.of(cases, FILTER_BATCH)) {
+      List<String> ids = batch.stream().map(CaseRow::id).toList();
+      matching.addAll(
+          read(
+              request ->
+                  List.copyOf(
+                      request.tx().cases().containingWords(who.partnership(), ids, words))));
+    }
+    return matching;
+  }
+
+  private MeetingMatches inMeetings(Predicate<String> matcher, AttachmentSearch.Matches inFiles) {
+    MeetingMatches matches = new MeetingMatches(new HashMap<>(), new ArrayList<>());
+    for (MeetingRow row :
+        read(request -> new SearchCandidates(request).meetings(matcher, inFiles))) {
+      queries
+          .read(who, request -> MeetingContent.load(request, row))
+          .ifPresent(meeting -> collect(meeting, matcher, inFiles, matches));
+    }
+    return matches;
+  }
+
+  private static void collect(
+      MeetingContent meeting,
+      Predicate<String> matcher,
+      AttachmentSearch.Matches inFiles,
+      MeetingMatches matches) {
+    MeetingRow row = meeting.row();
+    List<MinutesPart> parts = meeting.partsMatching(matcher);
+    ListRows.Found found = ListRows.Found.inMinutes(row, meeting.title());
+    parts.stream()
+        .flatMap(part -> meeting.caseOf(part).stream())
+        .forEach(caseId -> matches.byCase().putIfAbsent(caseId, found));
+    boolean inMinutes = parts.stream().anyMatch(part -> meeting.caseOf(part).isEmpty());
+    if (inMinutes
+        || meeting.businessMatches(matcher)
+        || meeting
+            .allFiles()
+            .anyMatch(file -> matcher.test(file.name()) || inFiles.files().contains(file.id()))) {
+      matches
+          .general()
+          .add(new MeetingMatch(row.body(), row.meeting(), meeting.title(), inMinutes));
+    }
+  }
+
+  /** The first {@code limit} candidates that match in the user's view. */
+  private List<Match> confirm(
+      List<CaseRow> candidates, Function<CaseView, Optional<ListRows.Found>> finder, long limit) {
+    List<Match> matches = new ArrayList<>();
+    for (List<CaseRow> batch : Batches.of(candidates, VIEW_BATCH)) {
+      long wanted = limit - matches.size();
+      if (wanted > 0) {
+        matches.addAll(
+            read(
+                request ->
+                    batch.stream()
+                        .flatMap(row -> confirm(request, row, finder).stream())
+                        .limit(wanted)
+                        .toList()));
+      }
+    }
+    return matches;
+  }
+
+  private static Optional<Match> confirm(
+      RequestContext request, CaseRow row, Function<CaseView, Optional<ListRows.Found>> finder) {
+    Optional<ListRows.Found> found = new SearchCandidates(request).view(row).flatMap(finder);
+    if (found.isPresent()) {
+      request.accessLog().logAccess(request.caller(), ReadKind.SEARCH, row.id());
+    }
+    return found.map(where -> new Match(row, where));
+  }
+
+  private <T> List<T> read(Function<RequestContext, List<T>> query) {
+    return queries.read(who, query).orElse(List.of());
+  }
+}

@@ -1,0 +1,100 @@
+package org.candour.application.work.worklist;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.document.xlsx.SpreadsheetColumn;
+import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Exports deadlines as a spreadsheet, earliest first. Reads in batches, like {@link
+ * CaseListExport}.
+ */
+record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter which)
+    implements SpreadsheetWriter.Content {
+  private static final List<SpreadsheetColumn> COLUMNS =
+      List.of(
+          SpreadsheetColumn.text("Task", 45),
+          SpreadsheetColumn.text("Case or group", 28),
+          SpreadsheetColumn.text("Initials", 10),
+          SpreadsheetColumn.day("Due date"),
+          SpreadsheetColumn.text("Status", 30),
+          SpreadsheetColumn.text("Overdue", 10),
+          SpreadsheetColumn.text("Assigned to", 36),
+          SpreadsheetColumn.text("Unassigned", 36),
+          SpreadsheetColumn.text("Rule", 14));
+
+  @Override
+  public void writeTo(SpreadsheetWriter workbook) throws IOException {
+    workbook.sheet("Deadlines", COLUMNS, this::writeAll);
+  }
+
+  /**
+   * Writes all rows. Each batch resumes from the last due time, skipping the rows already written
+   * for that time. The caller's post-review actions are merged in by due time, as on the page.
+   */
+  private void writeAll(SpreadsheetWriter.Sheet sheet) throws IOException {
+    Deque<ListRows.WorkRow> personalRows = new ArrayDeque<>(personalRows());
+    Optional<Instant> moment = Optional.empty();
+    long writtenAtDueTime = 0;
+    List<ListRows.WorkRow> rows = next(moment, writtenAtDueTime);
+    while (!rows.isEmpty()) {
+      for (ListRows.WorkRow row : rows) {
+        while (!personalRows.isEmpty()
+            && personalRows.element().dueBefore().isBefore(row.dueBefore())) {
+          write(sheet, personalRows.remove());
+        }
+        writtenAtDueTime = moment.equals(Optional.of(row.dueBefore())) ? writtenAtDueTime + 1 : 1;
+        moment = Optional.of(row.dueBefore());
+        write(sheet, row);
+      }
+      rows = next(moment, writtenAtDueTime);
+    }
+    for (ListRows.WorkRow row : personalRows) {
+      write(sheet, row);
+    }
+  }
+
+  /**
+   * Returns the caller's personal rows, excluding tasks they set for themselves, because those are
+   * private and exported files get forwarded.
+   */
+  private List<ListRows.WorkRow> personalRows() throws IOException {
+    return queries
+        .read(who, request -> WorkListPageBuilder.of(request, which).personalRows())
+        .orElseThrow(CaseListExport::accessLost)
+        .stream()
+        .filter(row -> row.task().filter(task -> task.kind() == ListRows.Task.Kind.OWN).isEmpty())
+        .toList();
+  }
+
+  private List<ListRows.WorkRow> next(Optional<Instant> since, long before) throws IOException {
+    return queries
+        .read(
+            who,
+            request ->
+                new WorkListQueries(request).next(which, since, before, CaseListExport.BATCH_SIZE))
+        .orElseThrow(CaseListExport::accessLost);
+  }
+
+  private static void write(SpreadsheetWriter.Sheet sheet, ListRows.WorkRow row)
+      throws IOException {
+    sheet.row(
+        row.stepName(),
+        row.reference().isEmpty() ? row.title() : row.reference(),
+        row.task().map(ListRows.Task::initials).orElse(""),
+        LondonTime.lastDay(row.dueBefore()),
+        row.stands().orElse(row.overdue() ? "Overdue" : "Open"),
+        row.overdue() ? "Yes" : "",
+        row.owesName(),
+        row.unassignedReason().orElse(""),
+        row.rule());
+  }
+}

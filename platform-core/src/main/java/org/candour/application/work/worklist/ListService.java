@@ -1,0 +1,224 @@
+package org.candour.application.work.worklist;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.files.AttachmentSearch;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.work.search.SearchResults;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.family.FamilyMember;
+
+/**
+ * Queries for the work list, case list and meeting list. Results are empty for a user with no role
+ * in the partnership.
+ */
+public record ListService(QueryRunner queries, AttachmentSearch attachments) {
+  /** The most tasks without a due date that a list shows. */
+  public static final int MAX_UNDATED = 100;
+
+  /** Returns a page of the work list, earliest deadline first. */
+  public ListRows.Work work(TenantUser user, boolean mineOnly, int page) {
+    return queries
+        .read(user, request -> new WorkListQueries(request).work(mineOnly, page))
+        .orElseGet(WorkListQueries::emptyWork);
+  }
+
+  /**
+   * Returns a page of the work list with capped counts: above the cap, it reports only that there
+   * are more.
+   */
+  public ListRows.Work workCapped(TenantUser user, boolean mineOnly, int page) {
+    return queries
+        .read(user, request -> new WorkListQueries(request).capped(mineOnly, page))
+        .orElseGet(WorkListQueries::emptyWork);
+  }
+
+  /**
+   * Returns a page of the filtered work list, including the caller's personal items. Counts are
+   * capped.
+   */
+  public ListRows.Work work(TenantUser user, ListRows.WorkFilter which, int page) {
+    return queries
+        .read(user, request -> WorkListPageBuilder.of(request, which).work(page))
+        .orElseGet(WorkListQueries::emptyWork);
+  }
+
+  /** Returns the first {@link #MAX_UNDATED} tasks without a due date, oldest case first. */
+  public List<ListRows.OpenTask> undatedTasks(TenantUser user, boolean mineOnly) {
+    return queries
+        .read(
+            user,
+            request ->
+                new OpenTaskQuery(request, new WorkListQueries(request).owingScope())
+                    .undated(mineOnly, MAX_UNDATED))
+        .orElse(List.of());
+  }
+
+  /** Returns the open tasks for one step of a review type, in the cases that the user can see. */
+  public List<ListRows.OpenTask> tasksAtStep(TenantUser user, String reviewType, String step) {
+    return queries
+        .read(
+            user,
+            request ->
+                new OpenTaskQuery(request, new WorkListQueries(request).to())
+                    .atStep(reviewType, step, ListRows.COUNT_CAP))
+        .orElse(List.of());
+  }
+
+  /** What these owe now in any case, by the codes of owners; the soonest first. */
+  public List<ListRows.WorkRow> owedBy(TenantUser user, Set<String> owners) {
+    return queries
+        .read(user, request -> new WorkListQueries(request).owedBy(owners))
+        .orElse(List.of());
+  }
+
+  /** What is due and has nobody to do it, the soonest first. */
+  public List<ListRows.WorkRow> unassignedWork(TenantUser user) {
+    return queries.read(user, request -> new UnassignedWorkQuery(request).due()).orElse(List.of());
+  }
+
+  /**
+   * Returns the seats and deadlines that are left without a holder by the end of an appointment.
+   *
+   * @param day the first day without the appointment
+   */
+  public ListRows.LeftVacant leftVacantBy(TenantUser user, Appointment appointment, LocalDate day) {
+    return queries
+        .read(user, request -> new UnassignedWorkQuery(request).leftVacantBy(appointment, day))
+        .orElseGet(() -> new ListRows.LeftVacant(List.of(), List.of()));
+  }
+
+  /**
+   * Returns the cases, among those the caller can access, whose subject appears to be the person
+   * named in the facts.
+   */
+  public List<ListRows.CaseRow> referredBefore(TenantUser user, Facts facts) {
+    return referredBefore(user, facts, List.of());
+  }
+
+  /** Also finds the cases that share a relative, or in which the subject is a relative. */
+  public List<ListRows.CaseRow> referredBefore(
+      TenantUser user, Facts facts, List<Map<String, Value>> relatives) {
+    return new CaseSearch(queries, attachments, user)
+        .about(
+            CaseSubject.of(facts),
+            relatives.stream().map(details -> new FamilyMember("", details).identity()).toList());
+  }
+
+  /** Looks cases up by reference or, failing that, searches names and text. */
+  public SearchResults search(TenantUser user, String text, int page) {
+    return queries
+        .read(user, request -> new WorkListQueries(request).lookUp(text, page))
+        .orElseGet(() -> Optional.of(WorkListQueries.noCases()))
+        .map(
+            rows ->
+                rows.total() == 0 && !text.isBlank()
+                    ? SearchResults.noMatch(rows)
+                    : SearchResults.listing(rows))
+        .orElseGet(() -> new CaseSearch(queries, attachments, user).search(text, page));
+  }
+
+  /** A page of the unfiltered case list, with the user whom it is for. */
+  public record CaseListView(Caller caller, ListRows.Page<ListRows.CaseRow> cases) {}
+
+  /**
+   * Returns a page of the user's cases, with a total that may be capped. Empty if they have no
+   * role.
+   */
+  public Optional<CaseListView> browse(TenantUser user, int page) {
+    return queries.read(
+        user,
+        request -> new CaseListView(request.caller(), new WorkListQueries(request).browse(page)));
+  }
+
+  /** The cases that {@link #search} finds. */
+  public ListRows.Page<ListRows.CaseRow> find(TenantUser user, String text, int page) {
+    return search(user, text, page).cases();
+  }
+
+  /** Returns the cases whose reference starts with the text, newest first. */
+  public ListRows.Page<ListRows.CaseRow> cases(TenantUser user, String text, int page) {
+    return queries
+        .read(user, request -> new WorkListQueries(request).cases(text, page))
+        .orElseGet(WorkListQueries::noCases);
+  }
+
+  /** Returns the cases that match a filter, newest first. */
+  public ListRows.Page<ListRows.CaseRow> cases(TenantUser user, CaseListFilter filter, int page) {
+    return queries
+        .read(
+            user,
+            request -> new FilteredCaseQuery(new WorkListQueries(request)).page("", filter, page))
+        .orElseGet(WorkListQueries::noCases);
+  }
+
+  /** Returns a page of cases together with a cursor for reading later changes. */
+  public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
+      TenantUser user, String text, int page) {
+    return casesWithCursor(user, text, CaseListFilter.NONE, page);
+  }
+
+  /** Returns a page of the cases that match a filter, together with the cursor. */
+  public ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
+      TenantUser user, String text, CaseListFilter filter, int page) {
+    return queries
+        .read(user, request -> new WorkListQueries(request).casesWithCursor(text, filter, page))
+        .orElseGet(() -> new ListRows.WithCursor<>(WorkListQueries.noCases(), "0", false));
+  }
+
+  /**
+   * Returns the cases that changed since a cursor was issued. No change is missed: concurrent
+   * writes are returned with the next cursor.
+   */
+  public ListRows.WithCursor<List<ListRows.CaseRow>> changed(TenantUser user, ChangeCursor since) {
+    if (queries.resolveCaller(user).isPresent()) {
+      boolean more = true;
+      while (more) {
+        more =
+            queries
+                .store()
+                .inTransactionWithRetry(tx -> tx.changes().assignNumbers(user.partnership()));
+      }
+    }
+    return queries
+        .read(user, request -> new WorkListQueries(request).changed(since))
+        .orElseGet(() -> new ListRows.WithCursor<>(List.of(), "0", false));
+  }
+
+  /**
+   * Exports cases as a spreadsheet.
+   *
+   * @param text the prefix of the case references; empty matches all
+   * @param found the references of cases found by another search; empty means all
+   */
+  public SpreadsheetDownload casesFile(TenantUser user, String text, List<String> found) {
+    return new SpreadsheetDownload(
+        "cases-" + today(), new CaseListExport(queries, user, text, found));
+  }
+
+  /** Exports deadlines as a spreadsheet, both in cases and outside them. */
+  public SpreadsheetDownload dueFile(TenantUser user, ListRows.WorkFilter which) {
+    return new SpreadsheetDownload(
+        "deadlines-" + today(), new DeadlineExport(queries, user, which));
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(queries.now());
+  }
+
+  /** Returns the meetings of the past month and the coming year. */
+  public List<ListRows.MeetingRow> meetings(TenantUser user) {
+    return queries.read(user, request -> new WorkListQueries(request).meetings()).orElse(List.of());
+  }
+}

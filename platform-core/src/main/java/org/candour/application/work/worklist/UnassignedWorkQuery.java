@@ -1,0 +1,103 @@
+package org.candour.application.work.worklist;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.DueFilter;
+import org.candour.domain.body.appointment.Appointment;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Engine;
+import org.candour.engine.assessment.OwnerVacancyCheck;
+import org.candour.engine.people.Vacancy;
+import org.candour.engine.people.VacantAgencyPost;
+
+/** Finds deadlines owned by posts, agencies or bodies that have no one appointed to do the work. */
+record UnassignedWorkQuery(RequestContext request) {
+
+  /** Returns the unassigned deadlines in the cases the caller can access, earliest first. */
+  List<ListRows.WorkRow> due() {
+    return due(vacantOwnerCodes(all(), request.now()));
+  }
+
+  /**
+   * Returns the seats and deadlines that are left without a holder by the end of an appointment.
+   *
+   * @param day the first day without the appointment
+   */
+  ListRows.LeftVacant leftVacantBy(Appointment appointment, LocalDate day) {
+    Instant moment =
+        day.isAfter(LondonTime.dayOf(request.now())) ? LondonTime.startOf(day) : request.now();
+    Appointments without = all().without(appointment);
+    List<Appointment> more = new ArrayList<>(without.all());
+    more.add(appointment.withEnd(Optional.empty(), Optional.empty()));
+    Appointments with = new Appointments(more);
+    Set<String> owing = vacantOwnerCodes(without, moment);
+    owing.removeAll(vacantOwnerCodes(with, moment));
+    List<String> seats = new ArrayList<>(vacant(without.at(moment), LondonTime.dayOf(moment)));
+    seats.removeAll(vacant(with.at(moment), LondonTime.dayOf(moment)));
+    return new ListRows.LeftVacant(seats, due(owing));
+  }
+
+  private Appointments all() {
+    return request.data().appointments();
+  }
+
+  private Framework framework() {
+    return request.caller().framework();
+  }
+
+  private List<String> vacant(Appointments appointments, LocalDate day) {
+    return Stream.concat(
+            Engine.vacancies(framework(), appointments, day).stream().map(Vacancy::says),
+            Engine.vacantPosts(framework(), appointments, day).stream().map(VacantAgencyPost::says))
+        .toList();
+  }
+
+  private List<ListRows.WorkRow> due(Set<String> owing) {
+    WorkListQueries lists = new WorkListQueries(request);
+    WorkRowMapper mapper = new WorkRowMapper(request, lists.callerOwnerCodes());
+    return request
+        .tx()
+        .dueDates()
+        .next(
+            request.partnership(), lists.to(), DueFilter.all().owedBy(owing), 0, Integer.MAX_VALUE)
+        .stream()
+        .map(mapper::of)
+        .toList();
+  }
+
+  /** Returns the codes of all possible owners that have no one appointed at the given instant. */
+  private Set<String> vacantOwnerCodes(Appointments appointments, Instant moment) {
+    OwnerVacancyCheck vacancies = WorkRowMapper.responsible(request, appointments, moment);
+    Set<String> codes = new TreeSet<>();
+    for (Framework framework : request.data().history().versions()) {
+      framework.posts().keySet().forEach(post -> codes.add("post:" + post));
+      framework
+          .agencies()
+          .forEach(
+              (id, agency) -> {
+                codes.add("agency:" + id);
+                agency.tags().forEach(tag -> codes.add("tag:" + tag));
+              });
+      framework
+          .bodies()
+          .keySet()
+          .forEach(
+              body -> {
+                codes.add("body:" + body);
+                codes.add("chair:" + body);
+              });
+    }
+    codes.removeIf(code -> vacancies.vacancyMessage(code).isEmpty());
+    return codes;
+  }
+}

@@ -1,0 +1,266 @@
+package org.candour.application.work.worklist;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.candour.application.cases.notes.NoteService;
+import org.candour.application.cases.notes.PrivateTask;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.ListRows.Task;
+import org.candour.application.common.request.ListRows.WorkFilter.Due;
+import org.candour.application.common.request.ListRows.WorkRow;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseFilter;
+import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Builds the work list page. Merges case deadlines with the caller's post-review actions and own
+ * tasks into one list ordered by due date.
+ *
+ * @param mine the owner codes under which the caller is responsible for work
+ * @param own the caller's personal items, earliest first
+ */
+record WorkListPageBuilder(
+    WorkListQueries lists, ListRows.WorkFilter which, Set<String> mine, List<LazyRow> own) {
+  /** The most deadlines that are read to count a user's tasks. */
+  private static final int MAX_DEADLINES = 100;
+
+  /**
+   * A row with a lazily loaded display form.
+   *
+   * @param action the action that it lists, whose text has to be read from its case
+   */
+  private record LazyRow(WorkRow row, Supplier<WorkRow> shown, Optional<ActionItem> action) {
+    static LazyRow of(WorkRow row) {
+      return new LazyRow(row, () -> row, Optional.empty());
+    }
+
+    static LazyRow of(WorkRow row, ActionItem action) {
+      return new LazyRow(row, () -> row, Optional.of(action));
+    }
+  }
+
+  static WorkListPageBuilder of(RequestContext request, ListRows.WorkFilter which) {
+    return of(
+        request,
+        which,
+        new WorkListQueries(request).callerOwnerCodes(),
+        new AssignedActionQuery(request));
+  }
+
+  static WorkListPageBuilder of(
+      RequestContext request,
+      ListRows.WorkFilter which,
+      Set<String> mine,
+      AssignedActionQuery actions) {
+    WorkListQueries lists = new WorkListQueries(request);
+    return new WorkListPageBuilder(
+        lists,
+        which,
+        mine,
+        Stream.concat(
+                actions.all().stream()
+                    .map(
+                        item ->
+                            LazyRow.of(
+                                row(item, "An action", CaseSubject.unknown(), request), item)),
+                NoteService.tasks(request).stream()
+                    .map(
+                        task ->
+                            new LazyRow(
+                                row(task, CaseSubject.unknown(), request),
+                                () -> displayRow(task, request),
+                                Optional.empty())))
+            .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
+            .toList());
+  }
+
+  private List<WorkRow> display(List<LazyRow> rows) {
+    Map<ActionItem, WorkRow> actions = new HashMap<>();
+    new AssignedActionQuery(request())
+        .summarise(rows.stream().flatMap(row -> row.action().stream()).toList())
+        .forEach(
+            (item, summary) ->
+                actions.put(item, row(item, summary.what(), summary.about(), request())));
+    return rows.stream().map(row -> row.action().map(actions::get).orElseGet(row.shown())).toList();
+  }
+
+  private static WorkRow row(
+      ActionItem item, String what, CaseSubject about, RequestContext request) {
+    boolean waits = item.row().state().waits();
+    Instant end = LondonTime.endOf(item.row().by());
+    return row(
+            item.reference(),
+            waits ? "Review the update: " + what : what,
+            "Action from a review",
+            end,
+            !waits && !request.now().isBefore(end),
+            task(Task.Kind.ACTION, item.row().action(), about, request))
+        .withStatus(waits ? Optional.of(item.row().state().words()) : Optional.empty());
+  }
+
+  private static WorkRow displayRow(PrivateTask task, RequestContext request) {
+    return row(
+        task,
+        request
+            .data()
+            .caseOf(task.reference())
+            .map(caseRow -> caseRow.about())
+            .orElseGet(CaseSubject::unknown),
+        request);
+  }
+
+  private static WorkRow row(PrivateTask task, CaseSubject about, RequestContext request) {
+    Instant end = LondonTime.endOf(task.note().by().orElseThrow());
+    return row(
+        task.reference(),
+        task.note().name(),
+        "Your own task",
+        end,
+        !request.now().isBefore(end),
+        task(Task.Kind.OWN, task.note().id(), about, request));
+  }
+
+  private static WorkRow row(
+      String reference, String what, String kind, Instant end, boolean overdue, Task task) {
+    return new WorkRow(reference, "Case " + reference, what, "", kind, end, overdue, true).of(task);
+  }
+
+  private static Task task(Task.Kind kind, String id, CaseSubject about, RequestContext request) {
+    return new Task(
+        kind,
+        Optional.empty(),
+        id,
+        WorkRowMapper.initials(request, about),
+        SubjectLabels.of(request, about));
+  }
+
+  private RequestContext request() {
+    return lists.request();
+  }
+
+  ListRows.Work work(int number) {
+    AccessScope scope = lists.checkedForExclusions(lists.to());
+    return lists.work(
+        new ListRows.Counts(
+            request()
+                .tx()
+                .cases()
+                .countUpTo(
+                    request().partnership(),
+                    scope,
+                    CaseFilter.status("open"),
+                    ListRows.COUNT_CAP + 1L),
+            count(scope, Due.OVERDUE, ListRows.COUNT_CAP) + own(Due.OVERDUE).size(),
+            count(scope, Due.WEEK, ListRows.COUNT_CAP) + own(Due.WEEK).size()),
+        page(scope, number, DueItem.PAGE));
+  }
+
+  /** Returns all the caller's personal items in display form. */
+  List<WorkRow> personalRows() {
+    return display(own(which.due()));
+  }
+
+  private List<LazyRow> own(Due due) {
+    Instant soon = request().now().plus(WorkListQueries.SOON);
+    return own.stream()
+        .filter(
+            lazyRow ->
+                switch (due) {
+                  case ALL -> true;
+                  case OVERDUE -> lazyRow.row().overdue();
+                  case WEEK -> !lazyRow.row().overdue() && lazyRow.row().dueBefore().isBefore(soon);
+                })
+        .toList();
+  }
+
+  /** Counts up to {@code most + 1}, which signals that there are more. */
+  private long count(AccessScope scope, Due due, long most) {
+    DueFilter filter = lists.dueFilter(new ListRows.WorkFilter(which.mine(), due), mine);
+    return request().tx().dueDates().countUpTo(request().partnership(), scope, filter, most + 1);
+  }
+
+  /** Returns the first tasks. A step with several time limits is listed once, by the earliest. */
+  ListRows.Page<WorkRow> firstTasks(AccessScope scope, int size) {
+    List<DueItem> deadlines =
+        request()
+            .tx()
+            .dueDates()
+            .next(
+                request().partnership(), scope, lists.dueFilter(which, mine), 0, MAX_DEADLINES + 1);
+    Map<List<Object>, DueItem> earliest = new LinkedHashMap<>();
+    for (DueItem item : deadlines) {
+      DueRow row = item.row();
+      earliest.putIfAbsent(
+          List.of(item.subject(), row.review(), row.step(), row.responsibleParty()), item);
+    }
+    WorkRowMapper mapper = new WorkRowMapper(request(), mine);
+    List<LazyRow> others = own(which.due());
+    List<LazyRow> rows =
+        Stream.concat(
+                earliest.values().stream().limit(size).map(item -> LazyRow.of(mapper.of(item))),
+                others.stream())
+            .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
+            .limit(size)
+            .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
+            .toList();
+    return new ListRows.Page<>(
+        display(rows),
+        1,
+        size,
+        (long) earliest.size() + others.size(),
+        deadlines.size() > MAX_DEADLINES);
+  }
+
+  /**
+   * Reads only the stored rows that can appear on the page: one page, plus one extra row for each
+   * personal item that might sort before it.
+   */
+  ListRows.Page<WorkRow> page(AccessScope scope, int number, int size) {
+    List<LazyRow> others = own(which.due());
+    long from = (number - 1L) * size;
+    long start = Math.max(0, from - others.size());
+    WorkRowMapper mapper = new WorkRowMapper(request(), mine);
+    List<LazyRow> due =
+        request()
+            .tx()
+            .dueDates()
+            .next(
+                request().partnership(),
+                scope,
+                lists.dueFilter(which, mine),
+                start,
+                (int) (from - start) + size)
+            .stream()
+            .map(item -> LazyRow.of(mapper.of(item)))
+            .toList();
+    Instant first = start == 0 || due.isEmpty() ? Instant.MIN : due.get(0).row().dueBefore();
+    List<LazyRow> later =
+        others.stream().filter(lazyRow -> !lazyRow.row().dueBefore().isBefore(first)).toList();
+    long most = Math.max(ListRows.COUNT_CAP, from + 2L * size);
+    long counted = count(scope, which.due(), most);
+    List<LazyRow> rows =
+        Stream.concat(due.stream(), later.stream())
+            .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
+            .skip(from - start - (others.size() - later.size()))
+            .limit(size)
+            .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
+            .toList();
+    return new ListRows.Page<>(
+        display(rows), number, size, Math.min(counted, most) + others.size(), counted > most);
+  }
+}

@@ -1,0 +1,443 @@
+package org.candour.application.work.worklist;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.AccessScope;
+import org.candour.application.common.store.CaseFilter;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.ChangedCases;
+import org.candour.application.common.store.DueDateRepository;
+import org.candour.application.common.store.DueFilter;
+import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.PageOfCases;
+import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.policy.PolicyApprovers;
+import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.application.work.search.SearchCandidates;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+
+/**
+ * Builds the list pages from projections, with one SQL statement per list regardless of the number
+ * of cases.
+ */
+public record WorkListQueries(RequestContext request) {
+  private static final Duration BACK = Duration.ofDays(31);
+
+  /** How far ahead a deadline counts as due soon. */
+  static final Duration SOON = Duration.ofDays(7);
+
+  private static final Duration AHEAD = Duration.ofDays(366);
+
+  /** How many pages of cases are counted beyond the one that a member is browsing. */
+  private static final long PAGES_COUNTED_AHEAD = 3;
+
+  private PartnershipId partnership() {
+    return request.partnership();
+  }
+
+  static ListRows.Work emptyWork() {
+    return new ListRows.Work(
+        new ListRows.Counts(0, 0, 0),
+        new ListRows.Page<>(List.of(), 1, DueItem.PAGE, 0),
+        List.of(),
+        List.of(),
+        List.of());
+  }
+
+  static ListRows.Page<ListRows.CaseRow> noCases() {
+    return new ListRows.Page<>(List.of(), 1, PageOfCases.SIZE, 0);
+  }
+
+  /** Returns the work list for API clients. The counts cover all users' work and are exact. */
+  ListRows.Work work(boolean mineOnly, int page) {
+    Set<String> ownerCodes = callerOwnerCodes();
+    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
+    AccessScope scope = to();
+    DueFilter filter =
+        dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
+    return work(
+        new ListRows.Counts(
+            request.tx().cases().list(partnership(), scope, CaseFilter.status("open"), 1).total(),
+            request.tx().dueDates().count(partnership(), scope, DueFilter.overdueAt(request.now())),
+            request.tx().dueDates().count(partnership(), scope, soon())),
+        new ListRows.Page<>(
+            request.tx().dueDates().list(partnership(), scope, filter, page).stream()
+                .map(mapper::of)
+                .toList(),
+            page,
+            DueItem.PAGE,
+            request.tx().dueDates().count(partnership(), scope, filter)));
+  }
+
+  /**
+   * Returns the work list with capped counts, so that the query time does not grow with the data.
+   */
+  ListRows.Work capped(boolean mineOnly, int page) {
+    Set<String> ownerCodes = callerOwnerCodes();
+    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
+    AccessScope scope = to();
+    DueFilter filter =
+        dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
+    DueDateRepository due = request.tx().dueDates();
+    long most = Math.max(ListRows.COUNT_CAP, (page + 1L) * DueItem.PAGE);
+    long counted = due.countUpTo(partnership(), scope, filter, most + 1);
+    return work(
+        new ListRows.Counts(
+            request
+                .tx()
+                .cases()
+                .countUpTo(
+                    partnership(), scope, CaseFilter.status("open"), ListRows.COUNT_CAP + 1L),
+            due.countUpTo(
+                partnership(), scope, DueFilter.overdueAt(request.now()), ListRows.COUNT_CAP + 1L),
+            due.countUpTo(partnership(), scope, soon(), ListRows.COUNT_CAP + 1L)),
+        new ListRows.Page<>(
+            due.list(partnership(), scope, filter, page).stream().map(mapper::of).toList(),
+            page,
+            DueItem.PAGE,
+            Math.min(counted, most),
+            counted > most));
+  }
+
+  /** Assembles the work list from the given counts and deadlines. */
+  ListRows.Work work(ListRows.Counts counts, ListRows.Page<ListRows.WorkRow> due) {
+    return new ListRows.Work(
+        counts,
+        due,
+        meetings().stream()
+            .filter(m -> !m.startsAt().last().isBefore(request.now()))
+            .limit(5)
+            .toList(),
+        request.caller().inBusinessUnit() ? requests(to()) : List.of(),
+        new PendingConfirmationQuery(request).all(),
+        new PolicyApprovers(request).toApprove());
+  }
+
+  /**
+   * Returns the first of the caller's own dated tasks and actions, with a capped total.
+   *
+   * @param scope the result of {@link #owingScope}
+   */
+  public ListRows.Page<ListRows.WorkRow> firstTasks(
+      AccessScope scope, AssignedActionQuery actions, int most) {
+    return WorkListPageBuilder.of(
+            request,
+            new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
+            scope.responsibleParty(),
+            actions)
+        .firstTasks(scope, most);
+  }
+
+  /** Returns the meeting records that the caller has yet to confirm. */
+  public List<ListRows.ToConfirm> recordsToConfirm() {
+    return new PendingConfirmationQuery(request).all();
+  }
+
+  /** Returns the name of a review type, or its id if the framework in force lacks it. */
+  public String typeName(String id) {
+    return Optional.ofNullable(request.caller().framework().reviews().get(id))
+        .map(ReviewType::name)
+        .orElse(id.equals(JournalWriter.NO_REVIEW) ? "No review started" : id);
+  }
+
+  DueFilter dueFilter(ListRows.WorkFilter which, Set<String> ownerCodes) {
+    DueFilter due =
+        switch (which.due()) {
+          case ALL -> DueFilter.all();
+          case OVERDUE -> DueFilter.overdueAt(request.now());
+          case WEEK -> soon();
+        };
+    return which.mine() ? due.owedBy(ownerCodes) : due;
+  }
+
+  /**
+   * Returns the next batch of deadlines from an instant onwards.
+   *
+   * @param since empty to start at the earliest
+   * @param before the number of matching rows to skip
+   */
+  List<ListRows.WorkRow> next(
+      ListRows.WorkFilter which, Optional<Instant> since, long before, int most) {
+    Set<String> ownerCodes = callerOwnerCodes();
+    WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
+    DueFilter all = dueFilter(which, ownerCodes);
+    return request
+        .tx()
+        .dueDates()
+        .next(partnership(), to(), since.map(all::since).orElse(all), before, most)
+        .stream()
+        .map(mapper::of)
+        .toList();
+  }
+
+  List<ListRows.WorkRow> owedBy(Set<String> owners) {
+    WorkRowMapper mapper = new WorkRowMapper(request, Set.of());
+    return request
+        .tx()
+        .dueDates()
+        .next(partnership(), to(), DueFilter.all().owedBy(owners), 0, Integer.MAX_VALUE)
+        .stream()
+        .map(mapper::of)
+        .toList();
+  }
+
+  /** Returns the caller's access scope with their owner codes, even if they see every case. */
+  public AccessScope owingScope() {
+    return new SearchCandidates(request).scope().owing(callerOwnerCodes());
+  }
+
+  /** Checks once for conflicts of interest, which most users lack, for a page of many lists. */
+  public AccessScope checkedForExclusions(AccessScope scope) {
+    return request.tx().parties().casesExcluding(partnership(), scope.person()).isEmpty()
+        ? scope.excludedFromNoCase()
+        : scope;
+  }
+
+  /** Returns the caller's access scope. */
+  public AccessScope to() {
+    AccessScope scope = new SearchCandidates(request).scope();
+    return scope.everyCase() ? scope : scope.owing(callerOwnerCodes());
+  }
+
+  /** Returns the pending requests for access to cases. */
+  public List<ListRows.RequestRow> requests(AccessScope scope) {
+    Map<String, String> names = request.data().names();
+    return request
+        .tx()
+        .parties()
+        .pendingAccessRequests(partnership(), scope, Integer.MAX_VALUE)
+        .stream()
+        .map(
+            row ->
+                new ListRows.RequestRow(
+                    row.caseReference(),
+                    names.getOrDefault(row.person().value(), row.person().value()),
+                    new AtInstant(row.askedAt())))
+        .toList();
+  }
+
+  DueFilter soon() {
+    return DueFilter.between(Optional.of(request.now()), Optional.of(request.now().plus(SOON)));
+  }
+
+  /**
+   * Returns the owner codes under which the caller is responsible for work: their agencies, and
+   * every owner in any framework version that they act for today.
+   */
+  public Set<String> callerOwnerCodes() {
+    Owner.ResolutionContext seats =
+        request
+            .caller()
+            .framework()
+            .seats(request.data().appointments().at(request.now()), Facts.none());
+    LocalDate today = LondonTime.dayOf(request.now());
+    Set<String> ownerCodes = new HashSet<>();
+    request.caller().agencies().forEach(a -> ownerCodes.add("agency:" + a));
+    ownerCodes.add(Owner.FamilyContact.of(request.person()).code());
+    if (request.caller().inBusinessUnit()) {
+      ownerCodes.add(JournalWriter.UNIT);
+    }
+    request.data().history().versions().stream()
+        .flatMap(
+            version ->
+                Stream.concat(
+                    recurringOwners(version),
+                    version.pathways().stream()
+                        .flatMap(type -> type.steps().stream())
+                        .map(Step::owner)))
+        .distinct() // most steps share a few owners
+        .filter(owner -> owner.isHeldBy(request.person(), today, seats))
+        .forEach(owner -> ownerCodes.add(owner.code()));
+    return ownerCodes;
+  }
+
+  /** Returns the owners of recurring duties and meetings outside any review. */
+  private static Stream<Owner> recurringOwners(Framework framework) {
+    return Stream.concat(
+        framework.duties().values().stream().map(RecurringDuty::owner),
+        framework.bodies().values().stream()
+            .filter(constitution -> !constitution.meetings().isEmpty())
+            .map(
+                constitution ->
+                    new Owner.OfBody(constitution.body().id(), constitution.body().name())));
+  }
+
+  CaseFilter byReference(String text) {
+    return text.isBlank()
+        ? CaseFilter.all()
+        : new CaseFilter(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(request.data().normaliseReference(text)));
+  }
+
+  /**
+   * A batch of cases, newest first.
+   *
+   * @param last the id of the last case in the batch
+   */
+  record CaseBatch(List<ListRows.CaseRow> rows, String last) {}
+
+  /** Returns the cases older than the one with the given id, or the newest if the id is empty. */
+  CaseBatch older(String text, String id, int most) {
+    List<CaseRow> rows =
+        request.tx().cases().older(partnership(), to(), byReference(text), id, most);
+    return new CaseBatch(
+        rows(to(), rows, Map.of(), Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
+  }
+
+  ListRows.Page<ListRows.CaseRow> cases(String text, int page) {
+    AccessScope scope = checkedForExclusions(to());
+    PageOfCases found = request.tx().cases().list(partnership(), scope, byReference(text), page);
+    return new ListRows.Page<>(
+        rows(scope, found.rows(), Map.of()), found.number(), PageOfCases.SIZE, found.total());
+  }
+
+  /**
+   * Returns a page of all the caller's cases. Unless they have access to every case, the total is
+   * capped, because an exact one checks the parties of every case in the partnership.
+   */
+  ListRows.Page<ListRows.CaseRow> browse(int page) {
+    if (request.accessProfile().everyCase().isPresent()) {
+      return cases("", page);
+    }
+    AccessScope scope = checkedForExclusions(to());
+    List<CaseRow> found = request.tx().cases().page(partnership(), scope, CaseFilter.all(), page);
+    long most = (page + PAGES_COUNTED_AHEAD) * PageOfCases.SIZE;
+    long counted =
+        page == 1 && found.size() < PageOfCases.SIZE
+            ? found.size()
+            : request.tx().cases().countUpTo(partnership(), scope, CaseFilter.all(), most + 1);
+    return new ListRows.Page<>(
+        rows(scope, found, Map.of()),
+        page,
+        PageOfCases.SIZE,
+        Math.min(counted, most),
+        counted > most);
+  }
+
+  /** The maximum number of changed cases in one response. */
+  private static final int MAX_CHANGES = 100;
+
+  ListRows.WithCursor<ListRows.Page<ListRows.CaseRow>> casesWithCursor(
+      String text, CaseListFilter filter, int page) {
+    ChangedCases newest = request.tx().changes().newest(partnership());
+    return new ListRows.WithCursor<>(
+        new FilteredCaseQuery(this).page(text, filter, page),
+        ChangeCursor.at(newest.upTo(), to(), newest.began()).encode(),
+        false);
+  }
+
+  ListRows.WithCursor<List<ListRows.CaseRow>> changed(ChangeCursor since) {
+    AccessScope scope = to();
+    ChangeCursor today =
+        ChangeCursor.at(0, scope, request.tx().changes().newest(partnership()).began());
+    ChangedCases changed =
+        request.tx().changes().since(partnership(), scope, since.resumeFrom(today), MAX_CHANGES);
+    return new ListRows.WithCursor<>(
+        rows(changed.rows(), Map.of()),
+        ChangeCursor.at(changed.upTo(), scope, changed.began()).encode(),
+        changed.more());
+  }
+
+  /** The cases whose reference begins with the text; empty if the text is to be searched for. */
+  Optional<ListRows.Page<ListRows.CaseRow>> lookUp(String text, int page) {
+    return Optional.of(cases(text, page))
+        .filter(rows -> rows.total() > 0 || text.isBlank() || request.data().isReference(text));
+  }
+
+  /**
+   * Converts cases to list rows, each with the next deadline that the user may see.
+   *
+   * @param found what a search matched, by case id
+   */
+  List<ListRows.CaseRow> rows(List<CaseRow> cases, Map<String, ListRows.Found> found) {
+    return rows(to(), cases, found);
+  }
+
+  private List<ListRows.CaseRow> rows(
+      AccessScope scope, List<CaseRow> cases, Map<String, ListRows.Found> found) {
+    return rows(scope, cases, found, new VisibleProgress(request, scope).reviewsOf(cases));
+  }
+
+  private List<ListRows.CaseRow> rows(
+      AccessScope scope,
+      List<CaseRow> cases,
+      Map<String, ListRows.Found> found,
+      Map<String, List<ReviewProgressRow>> reviews) {
+    boolean seesAll = request.caller().maySeeAccessLog();
+    Map<String, Instant> visible =
+        seesAll
+            ? Map.of()
+            : request
+                .tx()
+                .dueDates()
+                .earliest(partnership(), scope, cases.stream().map(CaseRow::id).toList());
+    return cases.stream()
+        .map(
+            row ->
+                row(
+                    row,
+                    seesAll ? row.nextDueAt() : Optional.ofNullable(visible.get(row.id())),
+                    reviews.getOrDefault(row.id(), List.of()),
+                    Optional.ofNullable(found.get(row.id()))))
+        .toList();
+  }
+
+  private ListRows.CaseRow row(
+      CaseRow row,
+      Optional<Instant> nextDue,
+      List<ReviewProgressRow> reviews,
+      Optional<ListRows.Found> found) {
+    return new ListRows.CaseRow(
+        row.reference(),
+        "Case " + row.reference(),
+        typeName(row.kind()),
+        row.status(),
+        new AtInstant(row.openedAt()),
+        nextDue,
+        WorkRowMapper.initials(request, row.about()),
+        SubjectLabels.of(request, row.about()),
+        reviews.stream()
+            .map(review -> new ListRows.ReviewLine(typeName(review.type()), review))
+            .toList(),
+        found);
+  }
+
+  List<ListRows.MeetingRow> meetings() {
+    return request
+        .tx()
+        .meetings()
+        .between(partnership(), to(), request.now().minus(BACK), request.now().plus(AHEAD))
+        .stream()
+        .filter(m -> !m.cancelled())
+        .map(
+            m ->
+                new ListRows.MeetingRow(
+                    m.body(),
+                    request.bodyName(m.body()),
+                    m.meeting(),
+                    m.starts(),
+                    m.items(),
+                    request.data().calendar().closed(LondonTime.dayOf(m.startsAt()))))
+        .toList();
+  }
+}

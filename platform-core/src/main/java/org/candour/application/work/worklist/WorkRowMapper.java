@@ -1,0 +1,200 @@
+package org.candour.application.work.worklist;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.RequestContext;
+import org.candour.application.common.store.DueItem;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.meetings.RecurringDutyCalculator;
+import org.candour.domain.body.appointment.Appointments;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.RecurringDuty;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.Limit;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Lateness;
+import org.candour.engine.assessment.OwnerVacancyCheck;
+import org.candour.engine.meetings.BodyFile;
+import org.candour.engine.validation.Authority;
+
+/**
+ * Maps deadlines to work list rows.
+ *
+ * @param mine the owner codes under which the caller is responsible for work
+ * @param vacancies resolves who is available today to do the work
+ */
+record WorkRowMapper(RequestContext request, Set<String> mine, OwnerVacancyCheck vacancies) {
+  WorkRowMapper(RequestContext request, Set<String> ownerCodes) {
+    this(request, ownerCodes, responsible(request, request.data().appointments(), request.now()));
+  }
+
+  /** Returns a resolver of who is available at an instant, given the appointments. */
+  static OwnerVacancyCheck responsible(
+      RequestContext request, Appointments appointments, Instant moment) {
+    Authority then = Authority.at(moment, request.data().history(), appointments);
+    return new OwnerVacancyCheck(
+        then.seats(request.caller().framework(), Facts.none()), then.day());
+  }
+
+  /**
+   * Returns the initials of a case's subject. If the policy requires a declaration before a case is
+   * shown, they are visible only to users who are exempt from declaring.
+   */
+  static String initials(RequestContext request, CaseSubject subject) {
+    boolean shown =
+        request.caller().maySeeAccessLog()
+            || request.data().history().versions().stream()
+                .allMatch(framework -> framework.access().declarations().isEmpty());
+    return shown ? subject.initials() : "";
+  }
+
+  private Optional<String> closed(Instant dueBefore) {
+    return request.data().calendar().closed(LondonTime.lastDay(dueBefore));
+  }
+
+  /** Maps a deadline to a row, noting whether it is unassigned. */
+  ListRows.WorkRow of(DueItem item) {
+    ListRows.WorkRow row =
+        row(item).unassignedReason(vacancies.vacancyMessage(item.row().responsibleParty()));
+    return item.caseReference().isEmpty()
+        ? row
+        : row.of(
+            new ListRows.Task(
+                ListRows.Task.Kind.STEP,
+                item.row().review(),
+                item.row().step(),
+                initials(request, item.about()),
+                SubjectLabels.of(request, item.about())));
+  }
+
+  private ListRows.WorkRow row(DueItem item) {
+    if (item.row().step().equals(JournalWriter.LOOK)) {
+      return recheckRow(item);
+    }
+    Optional<Step> step = item.caseReference().flatMap(reference -> step(item.row()));
+    ListRows.WorkRow row =
+        item.caseReference().isEmpty() ? recurringRow(item.row()) : inCase(item, step);
+    return row.closed(closed(row.dueBefore())).withStatus(late(item.row(), step));
+  }
+
+  /** Maps a case entry that the business unit has to recheck. */
+  private ListRows.WorkRow recheckRow(DueItem item) {
+    boolean referral = !item.row().state().equals(DueRow.AIM);
+    return new ListRows.WorkRow(
+            item.caseReference().orElse(""),
+            item.caseReference().map(r -> "Case " + r).orElse(""),
+            referral ? "Check a referral that did not start a review" : "Review a decision",
+            item.row().rule(),
+            "The business unit",
+            item.row().dueAt(),
+            referral && !request.now().isBefore(item.row().dueAt()),
+            mine.contains(item.row().responsibleParty()))
+        .withStatus(Optional.of("Needs attention"));
+  }
+
+  /** Describes the lateness in the unit of the missed time limit. */
+  private Optional<String> late(DueRow row, Optional<Step> step) {
+    Optional<Limit> unit =
+        step.stream()
+            .flatMap(otherStep -> otherStep.limits().stream())
+            .filter(limit -> limit.rule().id().value().equals(row.rule()))
+            .findFirst()
+            .flatMap(limit -> Lateness.unit(limit.shape()));
+    return new Lateness(unit, row.dueAt(), request.data().calendar())
+        .at(new AtInstant(request.now()))
+        .map((row.state().equals(DueRow.AIM) ? "Target passed by " : "Overdue by ")::concat);
+  }
+
+  private ListRows.WorkRow inCase(DueItem item, Optional<Step> step) {
+    String owes =
+        Owner.FamilyContact.withCode(item.row().responsibleParty())
+            .or(() -> step.map(Step::owner))
+            .map(Owner::name)
+            .orElse("");
+    return new ListRows.WorkRow(
+        item.caseReference().orElse(""),
+        item.caseReference().map(r -> "Case " + r).orElse(""),
+        step.map(Step::taskName).orElse(item.row().step()),
+        item.row().rule(),
+        agencyName(item.row().responsibleParty()).orElse(owes),
+        item.row().dueAt(),
+        !item.row().state().equals(DueRow.AIM) && !request.now().isBefore(item.row().dueAt()),
+        mine.contains(item.row().responsibleParty()));
+  }
+
+  /** Maps a recurring meeting or duty, which may or may not belong to a body. */
+  private ListRows.WorkRow recurringRow(DueRow row) {
+    Optional<RecurringDuty> duty =
+        newestFirst()
+            .flatMap(f -> Optional.ofNullable(f.duties().get(row.step())).stream())
+            .findFirst();
+    String body =
+        row.step().equals(RecurringDutyCalculator.MEETING)
+            ? row.responsibleParty().substring(row.responsibleParty().indexOf(':') + 1)
+            : duty.flatMap(RecurringDuty::body).orElse(BodyFile.NO_BODY);
+    String bodyName = request.bodyName(body);
+    return new ListRows.WorkRow(
+        "",
+        body.equals(BodyFile.NO_BODY) ? request.caller().framework().name() : bodyName,
+        duty.map(RecurringDuty::name).orElse("Meeting of the " + bodyName),
+        row.rule(),
+        duty.map(d -> d.owner().name()).orElse(bodyName),
+        row.dueAt(),
+        !request.now().isBefore(row.dueAt()),
+        mine.contains(row.responsibleParty()),
+        Optional.of(new ListRows.Outside(body, duty.map(RecurringDuty::id))),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  private Stream<Framework> newestFirst() {
+    List<Framework> all = new ArrayList<>(request.data().history().versions());
+    Collections.reverse(all);
+    return all.stream();
+  }
+
+  private Optional<String> agencyName(String owes) {
+    return owes.startsWith("agency:")
+        ? Optional.of(
+            request.caller().framework().register().agencyName(owes.substring("agency:".length())))
+        : Optional.empty();
+  }
+
+  /**
+   * Finds the step with the row's id and time limit rule in the newest framework version already in
+   * force that has it.
+   */
+  private Optional<Step> step(DueRow row) {
+    LocalDate today = LondonTime.dayOf(request.now());
+    List<Framework> untilNow =
+        newestFirst().filter(framework -> !framework.inForceFrom().isAfter(today)).toList();
+    for (Framework framework : untilNow) {
+      for (ReviewType type : framework.pathways()) {
+        Optional<Step> step =
+            type.step(row.step())
+                .filter(
+                    s ->
+                        s.limits().stream()
+                            .anyMatch(l -> l.rule().id().value().equals(row.rule())));
+        if (step.isPresent()) {
+          return step;
+        }
+      }
+    }
+    return Optional.empty();
+  }
+}

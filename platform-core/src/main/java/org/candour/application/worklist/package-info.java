@@ -1,5 +1,0 @@
-/** Task and case lists, case search and their spreadsheets, read from projections. */
-@NullMarked
-package org.candour.application.worklist;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,584 @@
+package org.candour.application.assurance.scrutiny;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.application.Casework;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AppointmentCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PeopleCommand;
+import org.candour.application.common.command.PersonCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.SamplingCommand;
+import org.candour.application.common.command.ScrutinyCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.PolicyTextService;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.common.store.StoredCalendar;
+import org.candour.application.common.store.StoredEntry;
+import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.domain.body.appointment.Holding;
+import org.candour.domain.body.appointment.HoldsPost;
+import org.candour.domain.body.appointment.WorksFor;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.ReviewEvent.ReviewOpened;
+import org.candour.domain.journal.SamplingEvent.SampleDrawn;
+import org.candour.domain.journal.ScrutinyEvent.ScrutinyNoted.Note;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.domain.time.WorkingCalendar;
+import org.candour.engine.NominatedGroupFixture;
+import org.candour.engine.scrutiny.SampleDraw;
+import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Samples are entries of their partnership's journal")
+class AuditSamplerTest {
+  private static final LocalDate TODAY = LocalDate.of(2026, 1, 14);
+  private static final SamplingFrame YEAR =
+      new SamplingFrame(TODAY.minusYears(1), TODAY.plusDays(30), Optional.empty());
+
+  private static final class Texts implements PolicyTextService {
+    @Override
+    public Map<String, ByteString> bundled() {
+      return Map.of();
+    }
+
+    @Override
+    public Framework framework(ByteString text) {
+      return NominatedGroupFixture.FRAMEWORK;
+    }
+
+    @Override
+    public WorkingCalendar calendar(String region, StoredCalendar stored) {
+      return new WorkingCalendar(region, stored.version(), Map.of(), LocalDate.of(2028, 12, 31));
+    }
+  }
+
+  /** A partnership with its people, at a fixed time. */
+  private record Fixture(TestStore db, Instant now) {
+    static Fixture staffed(TestStore db) {
+      Fixture at = new Fixture(db, TestStore.NOW);
+      InitialAppointmentService initialAppointments =
+          new InitialAppointmentService(
+              db.store(), new ReferenceDataCache(new Texts()), () -> at.now);
+      assertTrue(
+          initialAppointments.appoint(
+              db.here(),
+              List.of(
+                  new InitialAppointmentService.First(
+                      "Ann Carter", appointment("ann", new HoldsPost("manager"))))));
+      at.knows("ben", new HoldsPost("manager"));
+      at.knows("sue", new HoldsPost("scrutineer"));
+      at.knows("tom", new HoldsPost("scrutineer"));
+      at.knows("dan", new HoldsPost("director"));
+      at.appoints(
+          new PersonCommand.NamePerson(new PersonId("officer"), "Officer"),
+          new AppointmentCommand.Appoint(
+              new PersonId("officer"),
+              "police",
+              new WorksFor("police"),
+              TODAY,
+              Optional.empty(),
+              Map.of()));
+      return at;
+    }
+
+    static AppointmentCommand.Appoint appointment(String person, Holding what) {
+      return new AppointmentCommand.Appoint(
+          new PersonId(person), "council", what, TODAY, Optional.empty(), Map.of());
+    }
+
+    void knows(String person, Holding what) {
+      appoints(
+          new PersonCommand.NamePerson(new PersonId(person), person + " <b>"),
+          appointment(person, what));
+    }
+
+    void appoints(PeopleCommand... commands) {
+      for (PeopleCommand command : commands) {
+        done(casework().people().execute(who("ann"), command, CommandOptions.now()));
+      }
+    }
+
+    Fixture later(Duration time) {
+      return new Fixture(db, now.plus(time));
+    }
+
+    Casework casework() {
+      return new Casework(db.store(), new ReferenceDataCache(new Texts()), () -> now);
+    }
+
+    TenantUser who(String person) {
+      return new TenantUser(db.here(), new PersonId(person));
+    }
+
+    String refer() {
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
+              "rapid",
+              "police",
+              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+              Map.of("summary", new Value.Text("A fall.")));
+      return done(casework().cases().refer(who("officer"), referral, CommandOptions.now()))
+          .reference();
+    }
+
+    Set<String> refer(int cases) {
+      return IntStream.range(0, cases)
+          .mapToObj(i -> refer())
+          .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    void declareConflict(String reference, String person) {
+      done(
+          casework()
+              .access()
+              .execute(
+                  who("ann"),
+                  reference,
+                  new AccessCommand.DeclareConflict(new PersonId(person), "A cousin."),
+                  CommandOptions.now()));
+    }
+
+    void endConflict(String reference, String person) {
+      done(
+          casework()
+              .access()
+              .execute(
+                  who("ann"),
+                  reference,
+                  new AccessCommand.EndConflict(new PersonId(person), "Not a cousin."),
+                  CommandOptions.now()));
+    }
+
+    Outcome<SampleView> draws(String person, SamplingFrame frame, int size, String seed) {
+      return casework()
+          .scrutiny()
+          .draw(
+              who(person), new SamplingCommand.DrawSample(frame, size, seed), CommandOptions.now());
+    }
+
+    SampleView drawn(int size, String seed) {
+      return done(draws("sue", YEAR, size, seed));
+    }
+
+    SampleView sees(String person, SampleView sample) {
+      return casework().scrutiny().sample(who(person), sample.row().place()).orElseThrow();
+    }
+
+    PeopleHistory history(String person) {
+      return casework().auditTrail().ofPartnership(who(person)).orElseThrow();
+    }
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.result();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static List<String> refused(Outcome<SampleView> outcome) {
+    if (outcome instanceof Outcome.Refused<SampleView> refused) {
+      return refused.reasons().stream().map(Reason::says).toList();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  private static List<String> references(SampleView sample) {
+    return sample.cases().stream().map(SampleView.Drawn::reference).toList();
+  }
+
+  @Test
+  void with_all_that_is_needed_to_draw_them_again_and_the_chain_verifies(TestStore db) {
+    Fixture at = Fixture.staffed(db);
+    Set<String> cases = at.refer(9);
+    SampleView drawn = at.drawn(4, "48213377");
+    assertEquals(new SampleDraw("48213377", 4).of(cases), references(drawn));
+    PeopleHistory history = at.history("ann");
+    assertTrue(history.chainHolds());
+    StoredEntry last = history.stored().get(history.stored().size() - 1);
+    assertEquals("sample-drawn", last.kind());
+    assertEquals(drawn.row().place(), last.place());
+    SampleDrawn kept = (SampleDrawn) history.entries().get(history.entries().size() - 1).what();
+    assertEquals(
+        new SampleDrawn(
+            "48213377",
+            4,
+            Optional.empty(),
+            YEAR.from(),
+            YEAR.to(),
+            9,
+            SampleDraw.hash(cases),
+            references(drawn)),
+        kept);
+    assertEquals("sue <b>", drawn.row().by());
+  }
+
+  @Test
+  void that_change_no_case_and_no_appointment(TestStore db) {
+    Fixture at = Fixture.staffed(db);
+    String reference = at.refer();
+    int entries = at.casework().auditTrail().entries(at.who("ann"), reference).size();
+    var rows = db.get(tx -> tx.appointments().all(db.here()));
+    at.drawn(4, "1");
+    assertEquals(entries, at.casework().auditTrail().entries(at.who("ann"), reference).size());
+    assertEquals(rows, db.get(tx -> tx.appointments().all(db.here())));
+    assertEquals(
+        List.of(),
+        at
+            .casework()
+            .people()
+            .view(at.who("ann"), Optional.empty())
+            .orElseThrow()
+            .roster()
+            .held()
+            .stream()
+            .filter(h -> h.withdrawn())
+            .toList());
+  }
+
+  @Nested
+  class Permissions {
+    @Test
+    void only_the_scrutineer_may_draw(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer();
+      assertEquals(
+          List.of("Only the scrutineer can choose an audit sample."),
+          refused(at.draws("ann", YEAR, 4, "1")));
+      for (String person : List.of("dan", "officer", "nobody")) {
+        assertInstanceOf(Outcome.NotFound.class, at.draws(person, YEAR, 4, "1"), person);
+      }
+      at.drawn(4, "1");
+    }
+
+    @Test
+    void a_former_scrutineer_may_not_draw(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer();
+      String held =
+          at
+              .casework()
+              .people()
+              .view(at.who("ann"), Optional.empty())
+              .orElseThrow()
+              .roster()
+              .held()
+              .stream()
+              .filter(h -> h.appointment().person().value().equals("sue"))
+              .findFirst()
+              .orElseThrow()
+              .id();
+      at.appoints(
+          new AppointmentCommand.EndAppointment(
+              held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty()));
+      assertInstanceOf(Outcome.NotFound.class, at.draws("sue", YEAR, 4, "1"));
+    }
+
+    @Test
+    void the_business_unit_and_the_scrutineer_may_view(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer(3);
+      SampleView drawn = at.drawn(2, "1");
+      for (String person : List.of("sue", "tom", "ann")) {
+        assertEquals(references(drawn), references(at.sees(person, drawn)), person);
+        assertEquals(
+            List.of(drawn.row()), at.casework().scrutiny().samples(at.who(person)).orElseThrow());
+      }
+      for (String person : List.of("dan", "officer", "nobody")) {
+        assertTrue(at.casework().scrutiny().samples(at.who(person)).isEmpty(), person);
+        assertTrue(
+            at.casework().scrutiny().sample(at.who(person), drawn.row().place()).isEmpty(), person);
+      }
+      TenantUser tenantUser = new TenantUser(db.there(), new PersonId("sue"));
+      assertTrue(at.casework().scrutiny().samples(tenantUser).isEmpty());
+      assertTrue(at.casework().scrutiny().sample(tenantUser, drawn.row().place()).isEmpty());
+      assertTrue(
+          at.casework().scrutiny().sample(at.who("sue"), 1).isEmpty(), "an entry that is none");
+    }
+  }
+
+  @Nested
+  class A_case_in_which_a_user_has_a_conflict {
+    @Test
+    void is_never_drawn_by_them(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      Set<String> cases = at.refer(6);
+      String closed = cases.iterator().next();
+      at.declareConflict(closed, "sue");
+      cases.remove(closed);
+      Fixture later = at.later(Duration.ofDays(1));
+      SampleView drawn = later.drawn(50, "1");
+      assertEquals(Optional.of(5), drawn.row().population());
+      assertEquals(Optional.of(SampleDraw.hash(cases)), drawn.populationHash());
+      assertFalse(references(drawn).contains(closed));
+      assertTrue(
+          references(done(later.draws("tom", YEAR, 50, "1"))).contains(closed),
+          "to somebody else it is open");
+    }
+
+    @Test
+    void is_named_to_them_in_no_sample_of_others_and_in_no_journal(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer(4);
+      SampleView drawn = at.drawn(4, "1");
+      String closed = references(drawn).get(1);
+      at.declareConflict(closed, "ben");
+      SampleView seen = at.sees("ben", drawn);
+      assertFalse(references(seen).contains(closed));
+      assertEquals(3, visibleSampleEvent(at, "ben").drawn().size());
+      assertEquals(4, visibleSampleEvent(at, "ann").drawn().size());
+      assertFalse(visibleSampleEvent(at, "ben").drawn().contains(closed));
+    }
+
+    @Test
+    void is_not_revealed_by_any_count_or_hash_whether_drawn_or_not(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      Set<String> cases = at.refer(4);
+      SampleView drawn = at.drawn(2, "1");
+      for (String closed : cases) {
+        at.declareConflict(closed, "ben");
+        assertNothingRevealed(at, "ben", drawn);
+        assertEquals(drawn, at.sees("ann", drawn), "to others nothing is closed");
+        at.endConflict(closed, "ben");
+        assertEquals(drawn, at.sees("ben", drawn), "nor to them any more");
+        assertFalse(visibleSampleEvent(at, "ben").withheld());
+      }
+    }
+
+    @Test
+    void is_not_revealed_by_whether_it_falls_in_the_period(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer(2);
+      SampleView drawn = at.drawn(2, "1");
+      String after = at.later(Duration.ofDays(90)).refer();
+      at.declareConflict(after, "tom");
+      assertNothingRevealed(at, "tom", drawn);
+    }
+
+    @Test
+    void is_hidden_from_the_user_who_drew_it_once_they_lose_access(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      String before = at.refer();
+      at.refer(3);
+      at.declareConflict(before, "sue");
+      Fixture later = at.later(Duration.ofDays(1));
+      SampleView drawn = later.drawn(2, "1");
+      assertEquals(Optional.of(new SampleView.Repeated(true, 3, 0, 0)), drawn.repeated());
+      assertEquals(Optional.of(3), drawn.row().population(), "what was closed is not behind it");
+      later.later(Duration.ofDays(1)).declareConflict(references(drawn).get(0), "sue");
+      assertNothingRevealed(later, "sue", drawn);
+    }
+
+    @Test
+    void is_not_revealed_by_the_journal_to_users_who_see_no_samples(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer(2);
+      at.drawn(2, "1");
+      assertEquals(2, visibleSampleEvent(at, "ann").population());
+      assertTrue(
+          at.casework().scrutiny().samples(at.who("dan")).isEmpty(), "who appoints somebody");
+      assertEquals(
+          new SampleDrawn("1", 0, Optional.empty(), YEAR.from(), YEAR.to(), 0, "", List.of()),
+          visibleSampleEvent(at, "dan"));
+    }
+
+    private void assertNothingRevealed(Fixture at, String person, SampleView drawn) {
+      SampleView seen = at.sees(person, drawn);
+      assertEquals(Optional.empty(), seen.populationHash());
+      assertEquals(Optional.empty(), seen.drawn());
+      assertEquals(Optional.empty(), seen.repeated());
+      assertEquals(Optional.empty(), seen.row().size());
+      assertEquals(Optional.empty(), seen.row().population());
+      assertEquals(
+          List.of(seen.row()), at.casework().scrutiny().samples(at.who(person)).orElseThrow());
+      assertEquals(
+          new SampleDrawn(
+              "1", 0, Optional.empty(), YEAR.from(), YEAR.to(), 0, "", references(seen)),
+          visibleSampleEvent(at, person));
+      assertTrue(visibleSampleEvent(at, person).withheld());
+      assertTrue(at.history(person).chainHolds());
+    }
+
+    private SampleDrawn visibleSampleEvent(Fixture at, String person) {
+      List<JournalEntry> entries = at.history(person).entries();
+      return (SampleDrawn) entries.get(entries.size() - 1).what();
+    }
+  }
+
+  @Nested
+  class Drawing_one_again {
+    @Test
+    void gives_the_same_cases_for_the_same_population(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer(5);
+      SampleView drawn = at.drawn(2, "1");
+      assertEquals(Optional.of(new SampleView.Repeated(true, 5, 0, 0)), drawn.repeated());
+      Fixture later = at.later(Duration.ofDays(3));
+      assertEquals(drawn.repeated(), later.sees("ann", drawn).repeated());
+      assertEquals(references(drawn), references(done(later.draws("tom", YEAR, 2, "1"))));
+    }
+
+    @Test
+    void says_how_many_were_added_and_draws_no_other(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      at.refer(5);
+      SampleView drawn = at.drawn(5, "1");
+      Fixture later = at.later(Duration.ofDays(1));
+      later.refer(3);
+      SampleView seen = later.sees("sue", drawn);
+      assertEquals(Optional.of(new SampleView.Repeated(false, 8, 3, 0)), seen.repeated());
+      assertEquals(references(drawn), references(seen));
+    }
+
+    @Test
+    void counts_cases_hidden_from_the_original_user_as_added_for_others(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      Set<String> cases = at.refer(5);
+      at.declareConflict(cases.iterator().next(), "sue");
+      Fixture later = at.later(Duration.ofDays(1));
+      SampleView drawn = later.drawn(2, "1");
+      assertEquals(
+          Optional.of(new SampleView.Repeated(false, 5, 1, 0)),
+          later.sees("tom", drawn).repeated());
+      assertTrue(later.sees("sue", drawn).repeated().orElseThrow().same());
+    }
+
+    @Test
+    void reflects_a_corrected_referral_date(TestStore db) {
+      Fixture at = Fixture.staffed(db);
+      Set<String> cases = at.refer(3);
+      SamplingFrame day = new SamplingFrame(TODAY, TODAY, Optional.empty());
+      SampleView drawn = done(at.draws("sue", day, 3, "1"));
+      Fixture later = at.later(Duration.ofDays(1));
+      String moved = cases.iterator().next();
+      var view = later.casework().cases().view(later.who("ann"), moved).orElseThrow();
+      long place =
+          view.history().stream()
+              .filter(e -> e.what() instanceof ReviewOpened)
+              .findFirst()
+              .orElseThrow()
+              .place();
+      done(
+          later
+              .casework()
+              .cases()
+              .execute(
+                  later.who("ann"),
+                  moved,
+                  new CorrectionCommand.Correct(
+                      place, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
+                  CommandOptions.now().withVersionTag(view.tag())));
+      SampleView seen = later.sees("sue", drawn);
+      assertEquals(Optional.of(new SampleView.Repeated(false, 2, 0, 1)), seen.repeated());
+      assertEquals(3, seen.cases().size(), "what was drawn was drawn");
+    }
+  }
+
+  @Test
+  void which_are_refused_where_there_is_nothing_to_draw_from(TestStore db) {
+    Fixture at = Fixture.staffed(db);
+    at.refer();
+    SamplingFrame before =
+        new SamplingFrame(TODAY.minusYears(2), TODAY.minusYears(1), Optional.empty());
+    assertTrue(refused(at.draws("sue", before, 4, "1")).get(0).startsWith("There are no cases to"));
+    SamplingFrame other = new SamplingFrame(YEAR.from(), YEAR.to(), Optional.of("another kind"));
+    assertTrue(refused(at.draws("sue", other, 4, "1")).get(0).contains("of type “another kind”"));
+    SamplingFrame backwards = new SamplingFrame(TODAY, TODAY.minusDays(1), Optional.empty());
+    assertEquals(1, refused(at.draws("sue", backwards, 4, "1")).size());
+    assertEquals(1, refused(at.draws("sue", YEAR, -1, "1")).size());
+    assertEquals(List.of(), at.casework().scrutiny().samples(at.who("sue")).orElseThrow());
+  }
+
+  @Test
+  void and_the_same_request_draws_once(TestStore db) {
+    Fixture at = Fixture.staffed(db);
+    at.refer(3);
+    CommandOptions keyed =
+        new CommandOptions(
+            CommandOptions.now().basis(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("one-key-1"));
+    SamplingCommand.DrawSample command = new SamplingCommand.DrawSample(YEAR, 2, "1");
+    SampleView first = done(at.casework().scrutiny().draw(at.who("sue"), command, keyed));
+    SampleView again = done(at.casework().scrutiny().draw(at.who("sue"), command, keyed));
+    assertEquals(first, again);
+    assertEquals(1, at.casework().scrutiny().samples(at.who("sue")).orElseThrow().size());
+    assertInstanceOf(
+        Outcome.KeyReused.class,
+        at.casework()
+            .scrutiny()
+            .draw(at.who("sue"), new SamplingCommand.DrawSample(YEAR, 2, "2"), keyed));
+  }
+
+  @Test
+  void and_viewing_one_is_logged_in_each_of_its_cases(TestStore db) {
+    Fixture at = Fixture.staffed(db);
+    at.refer(3);
+    SampleView drawn = at.drawn(2, "1");
+    at.sees("tom", drawn);
+    for (SampleView.Drawn otherDrawn : drawn.cases()) {
+      assertEquals(
+          Set.of("sue <b>", "tom <b>"),
+          at
+              .casework()
+              .auditTrail()
+              .accessLog(at.who("ann"), otherDrawn.reference(), 1)
+              .orElseThrow()
+              .rows()
+              .stream()
+              .filter(r -> r.what() == ReadKind.SAMPLE)
+              .map(r -> r.name())
+              .collect(Collectors.toSet()));
+    }
+  }
+
+  @Test
+  void and_show_how_many_notes_the_scrutineer_made(TestStore db) {
+    Fixture at = Fixture.staffed(db);
+    at.refer(2);
+    SampleView drawn = at.drawn(2, "1");
+    done(
+        at.casework()
+            .cases()
+            .execute(
+                at.who("sue"),
+                references(drawn).get(1),
+                new ScrutinyCommand.NoteScrutiny(Note.FINDING, "The letter is missing."),
+                CommandOptions.now()));
+    assertEquals(
+        List.of(0, 1),
+        at.sees("sue", drawn).cases().stream().map(SampleView.Drawn::notes).toList());
+  }
+}

@@ -1,0 +1,165 @@
+package org.candour.application.cases.family;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.RequestedReturnsFixture.done;
+import static org.candour.application.cases.family.Families.details;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.family.Sex;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+class FamilyTest {
+  private static final String MOTHER =
+      "name=Siân O’Brien;also-known-as=Sian Reed;relationship=mother;born=1999-06-02;ethnicity=white-irish;do-not-contact=yes";
+
+  private record Scenario(RequestedReturnsFixture fixture, TenantUser user, CaseView referred) {
+    static Scenario on(TestStore db) {
+      RequestedReturnsFixture fixture = RequestedReturnsFixture.referred(db);
+      TenantUser user = RequestedReturnsFixture.who(db, "ann");
+      Value yes = new Value.YesNo(true);
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
+              "rapid",
+              "council",
+              Map.of("child", yes, "abuse", yes, "name", new Value.Text("Evie Hartwell")),
+              Map.of("summary", new Value.Text("A fall.")),
+              ReferralCommand.ReferredFamily.of(details("sex=female"), List.of(details(MOTHER))));
+      return new Scenario(
+          fixture,
+          user,
+          done(fixture.casework().cases().refer(user, referral, CommandOptions.now())));
+    }
+
+    CaseView execute(CaseCommand command) {
+      CaseService cases = fixture.casework().cases();
+      String tag = cases.view(user, referred.reference()).orElseThrow().tag();
+      return done(
+          cases.execute(
+              user, referred.reference(), command, CommandOptions.now().withVersionTag(tag)));
+    }
+
+    List<String> search(String text) {
+      return fixture.casework().lists().find(user, text, 1).rows().stream()
+          .map(ListRows.CaseRow::reference)
+          .toList();
+    }
+
+    List<ListRows.CaseRow> referredBefore(String subject, String relative) {
+      return fixture
+          .casework()
+          .lists()
+          .referredBefore(user, new Facts(details("name=" + subject)), List.of(details(relative)));
+    }
+  }
+
+  @Test
+  void is_recorded_at_referral_then_changed_and_removed(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    assertThat(scenario.referred().family().subject().name()).contains("Evie Hartwell");
+    assertThat(scenario.referred().family().subject().sex()).contains(Sex.FEMALE);
+
+    scenario.execute(new FamilyCommand.AddRelative(details("relationship=father")));
+    scenario.execute(
+        new FamilyCommand.ChangeFamilyMember("relative-1", Map.of("born", new Value.NotKnown())));
+    Family family = scenario.execute(new FamilyCommand.RemoveRelative("relative-2")).family();
+
+    assertThat(family.relatives()).extracting(FamilyMember::id).containsExactly("relative-1");
+    assertThat(family.relatives().get(0).born()).isEmpty();
+    assertThat(family.relatives().get(0).ethnicity()).contains("White Irish");
+  }
+
+  @Test
+  void keeps_every_detail_out_of_the_hash_chain_so_that_it_can_be_erased(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    JournalEntry added =
+        scenario
+            .fixture()
+            .casework()
+            .cases()
+            .view(scenario.user(), scenario.referred().reference())
+            .orElseThrow()
+            .history()
+            .get(4);
+    assertThat(added.what().answers().values())
+        .hasSize(6)
+        .allMatch(Value.Personal.class::isInstance);
+
+    List<ErasureCommand.Erase.Answer> all =
+        added.what().answers().keySet().stream()
+            .map(field -> new ErasureCommand.Erase.Answer(added.place(), field))
+            .toList();
+
+    assertThat(
+            scenario.execute(new ErasureCommand.Erase(all, "Another family.")).family().relatives())
+        .isEmpty();
+    assertThat(scenario.search("obrien")).isEmpty();
+  }
+
+  @Test
+  void is_found_by_a_relatives_name_or_date_of_birth(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+
+    for (String text : List.of("sian obrien", "O'Brien", "Reed", "2/6/1999", "Sian 2 June 1999")) {
+      assertThat(scenario.search(text)).as(text).containsExactly(scenario.referred().reference());
+    }
+    assertThat(scenario.search("3/6/1999")).isEmpty();
+  }
+
+  @Test
+  void is_found_by_the_duplicate_referral_check(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+
+    assertThat(scenario.referredBefore("Oscar Price", "name=Sian Mary OBrien"))
+        .as("same mother")
+        .hasSize(1);
+    assertThat(scenario.referredBefore("Oscar Price", "name=Evie Hartwell"))
+        .as("a sibling")
+        .hasSize(1);
+    assertThat(scenario.referredBefore("Sian Reed", "relationship=son"))
+        .as("the mother")
+        .hasSize(1);
+    assertThat(scenario.referredBefore("Oscar Price", "name=Sian OBrien;born=1970-01-01"))
+        .isEmpty();
+    assertThat(scenario.referredBefore("Oscar Price", "name=Sian")).isEmpty();
+  }
+
+  @Test
+  void is_found_by_subject_access_after_removal(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    scenario.execute(new FamilyCommand.RemoveRelative("relative-1"));
+    PersonQuery query = new PersonQuery(List.of("Sian OBrien"), Optional.empty());
+
+    assertThat(
+            scenario
+                .fixture()
+                .casework()
+                .subjectAccess()
+                .search(scenario.user(), query, 1)
+                .orElseThrow()
+                .results()
+                .rows())
+        .extracting(result -> result.id().key())
+        .containsExactly(scenario.referred().reference());
+  }
+}

@@ -1,0 +1,202 @@
+package org.candour.application.cases.letters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.reports.ReportFixture;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.pathway.Owner;
+import org.candour.engine.Northshire;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A letter from a case")
+class LettersTest {
+
+  /** The panel has decided, and the national panel must be notified of such reviews. */
+  private static Casework casework(PanelFixture at) {
+    return new Casework(
+        at.db().store(),
+        new ReferenceDataCache(
+            new StubPolicyTextService(
+                Northshire.notifying("notice", new Owner.Outside("The National Panel")))),
+        at::now);
+  }
+
+  private static DecidedCase decided(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    decided
+        .at()
+        .onCase(
+            "manager",
+            decided.reference(),
+            new ReviewCommand.RecordFacts(Map.of("name", new Value.Text("Zoë O’Brien"))));
+    return decided;
+  }
+
+  private static Optional<String> letter(
+      DecidedCase decidedCase, String person, LetterKind kind, String agency) {
+    return casework(decidedCase.at())
+        .letters()
+        .write(decidedCase.at().who(person), decidedCase.reference(), "review-1", kind, agency)
+        .map(GeneratedPaper::toString);
+  }
+
+  @Test
+  void tells_the_national_panel_who_it_is_about_and_why_it_was_decided(TestStore db) {
+    DecidedCase decidedCase = decided(db);
+    String letter = letter(decidedCase, "manager", LetterKind.NATIONAL, "").orElseThrow();
+    assertThat(letter).contains("The National Panel", "Northshire Council, Chaired the meeting");
+    assertTrue(letter.contains(decidedCase.reference()), letter);
+    assertTrue(letter.contains("Zoë O’Brien"), letter);
+    assertTrue(letter.contains("It was serious."), letter);
+    assertThat(letter).doesNotContain("TO FILL IN");
+  }
+
+  @Test
+  void to_an_agency_or_a_referrer_has_no_names_or_verbatim_reasons(TestStore db) {
+    DecidedCase decidedCase = decided(db);
+    for (LetterKind kind : List.of(LetterKind.AGENCY, LetterKind.REFERRER)) {
+      String letter = letter(decidedCase, "manager", kind, "police").orElseThrow();
+      assertTrue(letter.contains("(ZO)"), letter);
+      assertThat(letter)
+          .contains("The decision, made on 19 January 2026, was “")
+          .doesNotContain("TO FILL IN");
+      assertFalse(letter.contains("Zoë"), letter);
+      assertFalse(letter.contains("It was serious."), letter);
+      assertFalse(letter.contains("A fall."), letter);
+    }
+  }
+
+  @Test
+  void covers_the_report_with_the_panels_address_and_reference_and_is_from_the_chair(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+
+    GeneratedPaper letter =
+        at.casework()
+            .letters()
+            .write(at.who("manager"), at.decided().reference(), "review-1", LetterKind.NATIONAL, "")
+            .orElseThrow();
+
+    assertThat(String.join("\n", letter.addressBlock()))
+        .contains("panel@example.org", "Your reference: A fall.");
+    assertThat(letter.says()).hasSize(4).last().asString().contains("director");
+    assertThat(letter.marking()).doesNotContain("DRAFT");
+  }
+
+  @Test
+  void does_not_give_the_reason_for_meeting_early_as_the_reason_for_the_decision(TestStore db) {
+    Optional<String> why = Optional.of("The chair is away next week.");
+    DecidedCase on =
+        DecidedCase.on(
+            db,
+            new CommandOptions(
+                EntryBasis.ACT, Optional.empty(), why, Optional.empty(), Optional.empty()));
+    assertThat(on.now().history().toString()).contains(why.get());
+
+    assertThat(letter(on, "manager", LetterKind.NATIONAL, "").orElseThrow())
+        .contains("It was serious.")
+        .doesNotContain(why.get());
+  }
+
+  @Test
+  void has_its_own_file_name(TestStore db) {
+    DecidedCase on = decided(db);
+
+    assertThat(LetterKind.values())
+        .extracting(
+            kind ->
+                casework(on.at())
+                    .letters()
+                    .write(on.at().who("manager"), on.reference(), "review-1", kind, "police")
+                    .orElseThrow()
+                    .fileName())
+        .doesNotHaveDuplicates()
+        .allMatch(name -> name.startsWith(on.reference()));
+  }
+
+  @Test
+  void asks_an_agency_for_its_return_before_the_request_is_recorded(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "police",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    String reference =
+        PanelFixture.done(
+                at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+            .reference();
+
+    GeneratedPaper letter =
+        at.casework()
+            .letters()
+            .write(at.who("manager"), reference, "review-1", LetterKind.AGENCY, "police")
+            .orElseThrow();
+
+    assertThat(letter.toString()).contains("Return what you hold", "secure your records");
+  }
+
+  @Test
+  void requires_access_to_the_case_and_is_logged(TestStore db) {
+    DecidedCase decidedCase = decided(db);
+    decidedCase.at().holds("head", "schools");
+    assertEquals(Optional.empty(), letter(decidedCase, "head", LetterKind.REFERRER, ""));
+    assertEquals(Optional.empty(), letter(decidedCase, "manager", LetterKind.AGENCY, "schools"));
+    letter(decidedCase, "nurse", LetterKind.REFERRER, "");
+    String id =
+        db.get(tx -> tx.cases().byReference(db.here(), decidedCase.reference())).orElseThrow().id();
+    assertTrue(
+        db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
+            .anyMatch(
+                read ->
+                    read.what() == ReadKind.PAPER
+                        && read.part().equals("Letter to the referrer")
+                        && read.person().value().equals("nurse")));
+  }
+
+  @Test
+  void to_the_national_panel_is_not_written_unless_the_policy_notifies_it(TestStore db) {
+    DecidedCase decidedCase = decided(db);
+    Casework plain = decidedCase.at().casework();
+    assertEquals(
+        Optional.empty(),
+        plain
+            .letters()
+            .write(
+                decidedCase.at().who("manager"),
+                decidedCase.reference(),
+                "review-1",
+                LetterKind.NATIONAL,
+                ""));
+    assertTrue(
+        plain
+            .letters()
+            .of(decidedCase.at().who("manager"), decidedCase.reference())
+            .orElseThrow()
+            .to()
+            .stream()
+            .noneMatch(to -> to.kind() == LetterKind.NATIONAL));
+  }
+}

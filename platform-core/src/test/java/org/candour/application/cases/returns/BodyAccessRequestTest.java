@@ -1,0 +1,122 @@
+package org.candour.application.cases.returns;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.access.AccessView;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.AppointmentRowFixture;
+import org.candour.application.common.store.PersonRow;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Rule;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Northshire;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A case access request that the panel answers")
+class BodyAccessRequestTest {
+  private static final PersonId CLERK = new PersonId("clerk");
+  private static final LocalDate UNTIL = LocalDate.of(2026, 12, 1);
+
+  private static Framework answeredByPanel() {
+    Rule rule = Northshire.FIRST.bodies().get("panel").quorumRule().orElseThrow();
+    return Northshire.having(
+        new CaseAccessRules(
+            List.of(new Owner.OfBody("panel", "Review Panel")),
+            Optional.empty(),
+            Optional.of(rule.at(Enforcement.REFUSE)),
+            Map.of()),
+        Map.of());
+  }
+
+  private static void appoint(
+      TestStore db, String person, String agency, String kind, Optional<String> post) {
+    db.run(
+        tx -> {
+          tx.appointments().upsertPerson(db.here(), new PersonRow(new PersonId(person), person));
+          tx.appointments()
+              .appoint(
+                  db.here(),
+                  AppointmentRowFixture.of(
+                      TestStore.id(),
+                      new PersonId(person),
+                      agency,
+                      kind,
+                      Optional.empty(),
+                      post,
+                      LocalDate.of(2026, 1, 1),
+                      Optional.empty()));
+        });
+  }
+
+  @Test
+  void is_granted_when_the_last_required_member_agrees(TestStore db) {
+    appoint(db, "manager", "council", "post", Optional.of("manager"));
+    appoint(db, "director", "council", "post", Optional.of("director"));
+    appoint(db, "inspector", "police", "post", Optional.of("inspector"));
+    appoint(db, "nurse", "icb", "post", Optional.of("nurse"));
+    appoint(db, "clerk", "icb", "agency", Optional.empty());
+    Casework casework =
+        new Casework(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(answeredByPanel())),
+            () -> TestStore.NOW);
+    TenantUser clerk = new TenantUser(db.here(), CLERK);
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "council",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    TenantUser manager = new TenantUser(db.here(), new PersonId("manager"));
+    String reference =
+        RequestedReturnsFixture.done(
+                casework.cases().refer(manager, referral, CommandOptions.now()))
+            .reference();
+    RequestedReturnsFixture.done(
+        casework.access().requestAccess(clerk, reference, "A sibling.", CommandOptions.now()));
+
+    AccessCommand give = new AccessCommand.GiveAccess(CLERK, UNTIL);
+    for (String member : List.of("director", "inspector", "nurse")) {
+      TenantUser user = new TenantUser(db.here(), new PersonId(member));
+      AccessView seen = casework.access().view(user, reference).orElseThrow();
+      assertEquals(Optional.of("the Review Panel"), seen.together());
+      assertEquals(1, seen.waiting().size());
+      assertFalse(casework.access().hasAccess(clerk, reference), "before " + member);
+      assertInstanceOf(
+          Outcome.Refused.class,
+          casework.access().execute(user, reference, give, CommandOptions.now()));
+      RequestedReturnsFixture.done(
+          casework
+              .access()
+              .execute(
+                  user,
+                  reference,
+                  AccessCommand.AgreeOnAccess.asMemberAgreement(give),
+                  CommandOptions.now()));
+    }
+    assertTrue(casework.access().hasAccess(clerk, reference));
+  }
+}

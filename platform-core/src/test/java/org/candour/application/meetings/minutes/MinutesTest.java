@@ -1,0 +1,333 @@
+package org.candour.application.meetings.minutes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.Ids;
+import org.candour.application.meetings.minutes.MinutesView.State;
+import org.candour.document.pdf.PdfChecker;
+import org.candour.document.pdf.PdfPrinter;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Northshire;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Minutes")
+class MinutesTest {
+  private static final String OTHER = "other-business";
+
+  /** The panel has decided a case, with the director in the chair. */
+  private record Fixture(DecidedCase decided, PanelFixture at) {
+    static Fixture on(TestStore db) {
+      DecidedCase decided = DecidedCase.on(db);
+      return new Fixture(decided, decided.at());
+    }
+
+    Fixture later(int minutes) {
+      return new Fixture(decided, at.minutes(60 + minutes));
+    }
+
+    MinutesView seenBy(String person) {
+      return seenBy(person, Optional.empty()).orElseThrow();
+    }
+
+    Optional<MinutesView> seenBy(String person, Optional<Integer> version) {
+      return at.casework().minutes().view(at.who(person), "panel", decided.meeting(), version);
+    }
+
+    Outcome<MinutesView> by(String person, MinutesCommand command) {
+      return at.casework()
+          .minutes()
+          .execute(at.who(person), "panel", decided.meeting(), command, CommandOptions.now());
+    }
+
+    MinutesView writes(String text) {
+      MinutesPart part = seenBy("manager").part(OTHER).orElseThrow();
+      return done(by("manager", new MinutesCommand.WriteMinutes(OTHER, text, part.versionTag())));
+    }
+
+    MinutesView sends() {
+      return done(by("manager", new MinutesCommand.SendMinutes(Optional.empty())));
+    }
+
+    Outcome<MinutesView> answers(String person, boolean confirms, String reason) {
+      long place = at.db().get(tx -> tx.journals().of(at.db().here(), Ids.ofBody("panel"))).size();
+      return by(person, new MinutesCommand.AnswerMinutes(place, confirms, reason));
+    }
+
+    List<String> waitingFor(String person) {
+      return at.casework().minutes().waiting(at.who(person)).stream()
+          .map(waiting -> waiting.bodyName() + (waiting.back() ? " came back" : " to confirm"))
+          .toList();
+    }
+  }
+
+  private static String text(MinutesView view) {
+    return MinutesPaper.of(view).says().toString();
+  }
+
+  private static List<String> refused(Outcome<MinutesView> outcome) {
+    Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
+    return refused.reasons().stream().map(Reason::says).toList();
+  }
+
+  @Test
+  void are_drafted_from_the_record_for_the_business_unit_alone(TestStore db) {
+    Fixture held = Fixture.on(db);
+    MinutesView draft = held.seenBy("manager");
+    assertEquals(State.DRAFT, draft.state());
+    String says = text(draft);
+    for (String expectedText :
+        List.of(
+            "director",
+            "Case " + held.decided().reference(),
+            "Decision recorded: ",
+            "3 for, 0 against",
+            "It was serious.",
+            "To be confirmed")) {
+      assertTrue(says.contains(expectedText), () -> expectedText + " in " + says);
+    }
+    assertEquals(State.NONE, held.seenBy("nurse").state());
+    assertEquals(Optional.empty(), held.seenBy("nurse", Optional.of(1)));
+    assertEquals(Optional.empty(), held.seenBy("officer", Optional.empty()), "who has no seat");
+  }
+
+  @Test
+  void are_an_accessible_pdf(TestStore db) throws IOException {
+    Fixture held = Fixture.on(db);
+    held.writes("Tea was served.");
+    ByteArrayOutputStream pdf = new ByteArrayOutputStream();
+    new PdfPrinter().print(MinutesPaper.of(held.seenBy("manager")), pdf);
+    assertEquals(List.of(), PdfChecker.findings(pdf.toByteArray()));
+  }
+
+  @Test
+  void lose_nothing_when_two_write_at_once(TestStore db) {
+    Fixture held = Fixture.on(db);
+    String seen = held.seenBy("manager").part(OTHER).orElseThrow().versionTag();
+    held.writes("The chair thanked everybody.");
+    Outcome<MinutesView> second =
+        held.by("manager", new MinutesCommand.WriteMinutes(OTHER, "Tea was served.", seen));
+    Outcome.Changed<?> changed = assertInstanceOf(Outcome.Changed.class, second);
+    assertTrue(changed.current().toString().contains("The chair thanked everybody."));
+    held.writes("The chair thanked everybody. Tea was served.");
+    assertTrue(text(held.seenBy("manager")).contains("everybody. Tea was served."));
+  }
+
+  @Test
+  void go_to_the_chair_who_returns_or_confirms_them(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.writes("Tea was served.");
+    held.sends();
+    assertEquals(List.of("Review Panel to confirm"), held.waitingFor("director"));
+    assertTrue(held.seenBy("director").confirms());
+    assertEquals(State.NONE, held.seenBy("nurse").state());
+    assertEquals(
+        List.of("You cannot confirm these minutes."), refused(held.answers("inspector", true, "")));
+    assertEquals(
+        List.of("Enter what needs to change in the minutes."),
+        refused(held.answers("director", false, " ")));
+
+    done(held.answers("director", false, "There was no tea."));
+    assertEquals(List.of(), held.waitingFor("director"));
+    assertEquals(List.of("Review Panel came back"), held.waitingFor("manager"));
+    assertEquals("There was no tea.", held.seenBy("manager").back());
+
+    held.writes("Coffee was served.");
+    held.sends();
+    done(held.answers("director", true, ""));
+    assertEquals(List.of(), held.waitingFor("manager"));
+    MinutesView read = held.seenBy("nurse");
+    assertEquals(State.CONFIRMED, read.state());
+    assertTrue(text(read).contains("Coffee was served."));
+    assertTrue(text(read).contains("It was serious."));
+    MinutesView.Sending sent = read.sent().orElseThrow();
+    assertEquals(
+        db.get(tx -> tx.journals().of(db.here(), Ids.ofBody("panel"))).stream()
+            .filter(entry -> entry.place() == sent.place())
+            .map(entry -> entry.hash().hex())
+            .findFirst()
+            .orElseThrow(),
+        sent.hash());
+  }
+
+  @Test
+  void complete_a_duty_to_keep_minutes_when_they_are_confirmed(TestStore db) {
+    Fixture held = Fixture.on(db);
+    Casework casework =
+        new Casework(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(Northshire.minutingMeetings())),
+            held.at()::now);
+    Supplier<StepStatus.State> duty =
+        () ->
+            casework
+                .cases()
+                .view(held.at().who("manager"), held.decided().reference())
+                .flatMap(view -> view.assessment().review("review-1"))
+                .flatMap(review -> review.step("minuted"))
+                .orElseThrow()
+                .state();
+    long sent = held.sends().sent().orElseThrow().place();
+    assertEquals(StepStatus.State.OPEN, duty.get());
+
+    done(
+        casework
+            .minutes()
+            .execute(
+                held.at().who("director"),
+                "panel",
+                held.decided().meeting(),
+                new MinutesCommand.AnswerMinutes(sent, true, ""),
+                CommandOptions.now()));
+
+    assertEquals(StepStatus.State.MET, duty.get());
+  }
+
+  @Test
+  void stay_as_confirmed_alongside_later_corrections(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.writes("Tea was served.");
+    held.sends();
+    done(held.answers("director", true, ""));
+
+    Fixture later = held.later(5);
+    new DecidedCase(later.at(), held.decided().reference(), held.decided().meeting())
+        .correctAttendance(50, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE);
+    MinutesPart who = later.seenBy("nurse").part("attendance").orElseThrow();
+    assertFalse(who.says().toString().contains("online"));
+    assertTrue(who.now().toString().contains("In attendance, online"), () -> who.toString());
+
+    MinutesPart other = later.seenBy("manager").part(OTHER).orElseThrow();
+    done(
+        later.by("manager", new MinutesCommand.WriteMinutes(OTHER, "No tea.", other.versionTag())));
+    later.sends();
+    assertEquals("Tea was served.", later.seenBy("nurse").part(OTHER).orElseThrow().text());
+    done(later.answers("director", true, ""));
+    assertEquals("No tea.", later.seenBy("nurse").part(OTHER).orElseThrow().text());
+    assertEquals(
+        "Tea was served.",
+        later.seenBy("nurse", Optional.of(1)).orElseThrow().part(OTHER).orElseThrow().text());
+  }
+
+  @Test
+  void go_to_a_chair_who_handed_over_and_then_resumed(TestStore db) {
+    Fixture held = Fixture.on(db);
+    for (String chair : List.of("inspector", "director")) {
+      held.at()
+          .execute(
+              held.decided().meeting(),
+              CommandOptions.now(),
+              new AttendanceCommand.TakeChair(new PersonId(chair)));
+    }
+    assertThat(held.seenBy("manager").chairs())
+        .extracting(MinutesView.Person::id)
+        .containsExactly("director");
+  }
+
+  @Test
+  void go_to_another_member_if_the_chair_has_a_conflict_of_interest(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.sends();
+    done(
+        held.at()
+            .casework()
+            .access()
+            .execute(
+                held.at().who("director"),
+                held.decided().reference(),
+                new AccessCommand.DeclareConflict(new PersonId("director"), "A friend."),
+                CommandOptions.now()));
+    assertThat(held.seenBy("director").readEnough()).isFalse();
+    assertThat(held.answers("director", true, "")).isInstanceOf(Outcome.Refused.class);
+
+    done(held.answers("director", false, "I withdrew from the case."));
+    assertThat(held.seenBy("manager").chairs())
+        .extracting(MinutesView.Person::id)
+        .containsExactly("inspector", "nurse");
+    held.sends();
+    assertThat(done(held.answers("inspector", true, "")).state()).isEqualTo(State.CONFIRMED);
+  }
+
+  @Test
+  void omit_what_the_reader_cannot_access(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.sends();
+    done(held.answers("director", true, ""));
+    done(
+        held.at()
+            .casework()
+            .access()
+            .execute(
+                held.at().who("nurse"),
+                held.decided().reference(),
+                new AccessCommand.DeclareConflict(new PersonId("nurse"), "A friend."),
+                CommandOptions.now()));
+    MinutesView read = held.seenBy("nurse");
+    assertEquals(1, read.leftOut());
+    assertFalse(text(read).contains(held.decided().reference()));
+    assertFalse(text(read).contains("serious"));
+    assertTrue(text(read).contains("1 item is not shown"));
+  }
+
+  @Test
+  void reflect_erasures_of_their_own_text_and_of_case_data(TestStore db) {
+    Fixture held = Fixture.on(db);
+    held.writes("Alex was named.");
+    MinutesView sent = held.sends();
+    done(held.answers("director", true, ""));
+    long place = sent.sent().orElseThrow().place();
+    held.at()
+        .execute(
+            held.decided().meeting(),
+            CommandOptions.now(),
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(place, OTHER)), "It named a child."));
+    assertEquals("Erased", held.seenBy("nurse").part(OTHER).orElseThrow().text());
+    assertFalse(
+        held.seenBy("manager", Optional.of(2)).orElseThrow().toString().contains("Alex"),
+        "nor does the next version begin with it");
+
+    long decision =
+        held.decided().now().history().stream()
+            .filter(entry -> entry.what().answers().containsKey("reasons"))
+            .findFirst()
+            .orElseThrow()
+            .place();
+    held.at()
+        .onCase(
+            "manager",
+            held.decided().reference(),
+            new ErasureCommand.Erase(
+                List.of(new ErasureCommand.Erase.Answer(decision, "reasons")),
+                "It named a child."));
+    assertFalse(text(held.seenBy("nurse")).contains("It was serious."));
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.application.meetings.packs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.document.pdf.Passage;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("A merged chronology of several agencies")
+class ChronologyTableTest {
+  private static ChronologyTable.Line line(String day, String agency) {
+    return new ChronologyTable.Line(
+        Optional.of(day).filter(text -> !text.isEmpty()).map(LocalDate::parse),
+        agency,
+        List.of(agency));
+  }
+
+  private static List<String> flags(ChronologyTable.Line... lines) {
+    Passage.Table table =
+        (Passage.Table) new ChronologyTable(List.of("Agency"), List.of(lines)).table("By day");
+    assertEquals(List.of("Agency", "Points to check"), table.heads());
+    return table.rows().stream().map(row -> row.get(1)).toList();
+  }
+
+  @Test
+  void flags_a_long_gap_with_no_entries() {
+    assertEquals(
+        List.of("", "", "Gap: no agency recorded anything in the previous 29 days."),
+        flags(
+            line("2026-01-01", "Police"),
+            line("2026-01-30", "Police"), // a gap of 28 days
+            line("2026-03-01", "Police")));
+  }
+
+  @Test
+  void flags_days_with_entries_from_several_agencies() {
+    assertEquals(
+        List.of("Compare with School on the same day.", "Compare with Police on the same day.", ""),
+        flags(line("2026-01-01", "Police"), line("2026-01-01", "School"), line("", "School")));
+  }
+}

@@ -1,0 +1,313 @@
+package org.candour.application.meetings.packs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileKeys;
+import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewMeetingCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.PackCommand;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.ScheduleCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.meetings.MeetingView;
+import org.candour.application.messaging.mail.MailKind;
+import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.form.Prefill;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.Northshire;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+class MeetingPreparationTest {
+  private static final FileStorageConfig STORAGE =
+      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
+
+  /** A case referred today, on the agenda of a meeting next week. */
+  private static final class Fixture {
+    final PanelFixture panel;
+    final ReferenceDataCache cache;
+    final Casework casework;
+    final PackService packs;
+    final TenantUser manager;
+    final String reference;
+    final PackTarget.OfMeeting meeting;
+
+    Fixture(TestStore db, Framework framework) {
+      panel = PanelFixture.appointed(db);
+      for (String person : List.of("director", "nurse")) {
+        db.run(
+            tx ->
+                tx.appointments()
+                    .upsertPerson(
+                        db.here(),
+                        new PersonRow(
+                            new PersonId(person), person, Optional.of(person + "@example.org"))));
+      }
+      cache = new ReferenceDataCache(new StubPolicyTextService(framework));
+      casework = new Casework(db.store(), cache, panel::now);
+      packs = new PackService(db.store(), cache, panel::now, STORAGE, new PackWorkTrigger());
+      manager = panel.who("manager");
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
+              "rapid",
+              "police",
+              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+              Map.of("summary", new Value.Text("Alex fell.")));
+      reference =
+          done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+              .reference();
+      MeetingView booked =
+          done(
+              casework
+                  .meetings()
+                  .call(
+                      manager,
+                      new NewMeetingCommand.CallMeeting(
+                          "panel", new AtInstant(PanelFixture.TEN), MeetingMode.REMOTE),
+                      new AgendaCommand.ListItem(reference, "review-1", "what-next"),
+                      CommandOptions.now()));
+      meeting = new PackTarget.OfMeeting("panel", booked.status().meeting());
+    }
+
+    Outcome<CaseView> record(String step) {
+      return casework
+          .cases()
+          .execute(
+              manager,
+              reference,
+              new ProgressCommand.DoStep(
+                  "review-1", step, Optional.empty(), Optional.empty(), Map.of()),
+              CommandOptions.now());
+    }
+
+    StepStatus.State state(String step) {
+      return casework
+          .cases()
+          .view(manager, reference)
+          .orElseThrow()
+          .assessment()
+          .review("review-1")
+          .flatMap(review -> review.step(step))
+          .orElseThrow()
+          .state();
+    }
+
+    void createPack() {
+      done(packs.make(manager, meeting));
+      new PackPdfGenerator(panel.db().store(), cache, panel::now, STORAGE, new PackWorkTrigger())
+          .run("node", true);
+    }
+
+    Outcome<PackDispatch> send(TenantUser user) {
+      return packs.send(user, meeting, new PackCommand.SendPack(Map.of()), CommandOptions.now());
+    }
+
+    void cancel() {
+      done(
+          casework
+              .meetings()
+              .execute(
+                  manager,
+                  "panel",
+                  meeting.meeting(),
+                  new ScheduleCommand.CallOffMeeting("Snow."),
+                  CommandOptions.now()));
+    }
+
+    List<RenderedMail> emailsAboutPapers() {
+      MailOutbox outbox = new MailOutbox(panel.db().store(), cache, panel::now);
+      List<RenderedMail> sent = new ArrayList<>();
+      for (Optional<RenderedMail> next = outbox.next(panel.db().here());
+          next.isPresent();
+          next = outbox.next(panel.db().here())) {
+        outbox.markSent(next.get());
+        next.filter(mail -> mail.items().get(0).kind() == MailKind.PAPERS).ifPresent(sent::add);
+      }
+      return sent;
+    }
+  }
+
+  @Test
+  void suggests_that_the_referral_is_in_the_pack_once_it_is(TestStore db) {
+    PathwayQuestion question =
+        new PathwayQuestion(
+            new Field(
+                "has-referral",
+                "Is the referral in the pack?",
+                Optional.empty(),
+                FieldKind.YES_NO,
+                List.of(),
+                false),
+            Optional.empty(),
+            Set.of(),
+            Optional.empty(),
+            Set.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Prefill.REFERRAL_IN_PACK));
+    Fixture at = new Fixture(db, Northshire.preparingMeetings(List.of(question)));
+    done(at.record("request"));
+    assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().suggested()).isEmpty();
+
+    at.createPack();
+
+    assertThat(at.packs.dispatch(at.manager, at.meeting).orElseThrow().suggested())
+        .isEqualTo(Map.of("has-referral", true));
+  }
+
+  @Test
+  void booking_on_day_1_completes_the_task_and_cancelling_reopens_it(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    assertThat(at.state("date-set")).isEqualTo(StepStatus.State.MET);
+    done(at.record("request"));
+    at.cancel();
+    assertThat(at.state("date-set")).isEqualTo(StepStatus.State.OPEN);
+  }
+
+  @Test
+  void a_client_can_still_record_the_booking_task_once(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    done(at.record("request"));
+    assertThat(at.record("date-set")).isInstanceOf(Outcome.Done.class);
+    assertThat(at.record("date-set")).isInstanceOf(Outcome.Refused.class);
+  }
+
+  @Test
+  void nothing_is_sent_without_a_pack_by_a_member_or_for_a_cancelled_meeting(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    done(at.record("request"));
+    assertThat(at.send(at.manager)).isInstanceOf(Outcome.Refused.class);
+    at.createPack();
+    assertThat(at.send(at.panel.who("director"))).isInstanceOf(Outcome.NotFound.class);
+    at.cancel();
+    assertThat(at.send(at.manager)).isInstanceOf(Outcome.Refused.class);
+    assertThat(at.emailsAboutPapers()).isEmpty();
+    assertThat(at.state("papers-sent")).isEqualTo(StepStatus.State.OPEN);
+  }
+
+  @Test
+  void sending_completes_the_task_and_emails_each_reader_once(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    done(at.record("request"));
+    done(
+        at.casework
+            .access()
+            .execute(
+                at.manager,
+                at.reference,
+                new AccessCommand.DeclareConflict(new PersonId("nurse"), "An aunt."),
+                CommandOptions.now()));
+    at.createPack();
+
+    PackDispatch sent = done(at.send(at.manager));
+    assertThat(sent.status().sent()).contains(at.panel.now());
+    assertThat(sent.recipients())
+        .extracting(to -> to.name() + " " + to.hasEmail())
+        .containsExactlyInAnyOrder("director true", "inspector false");
+    assertThat(at.state("papers-sent")).isEqualTo(StepStatus.State.MET);
+    assertThat(at.emailsAboutPapers())
+        .singleElement()
+        .satisfies(
+            mail -> {
+              assertThat(mail.subject())
+                  .isEqualTo("Papers ready: Review Panel, 19 January at 10am");
+              assertThat(mail.link().path()).endsWith(at.meeting.meeting(), "packs", "1");
+              assertThat(mail.toString()).doesNotContain("Alex", at.reference);
+            });
+    done(at.send(at.manager));
+    assertThat(at.emailsAboutPapers()).isEmpty();
+
+    done(
+        at.casework
+            .cases()
+            .execute(
+                at.manager,
+                at.reference,
+                new AgencyCommand.NameAgencies("review-1", Set.of("police")),
+                CommandOptions.now()));
+    done(
+        at.casework
+            .cases()
+            .execute(
+                at.panel.who("officer"),
+                at.reference,
+                new ProgressCommand.DoStep(
+                    "review-1",
+                    "returns",
+                    Optional.of("police"),
+                    Optional.of("return"),
+                    Map.of("note", new Value.Text("Seen twice."))),
+                CommandOptions.now()));
+    at.createPack();
+    done(at.send(at.manager));
+    assertThat(at.emailsAboutPapers())
+        .singleElement()
+        .satisfies(
+            mail -> {
+              assertThat(mail.subject()).startsWith("Late papers: ");
+              assertThat(mail.link().path()).endsWith("packs", "2");
+            });
+  }
+
+  @Test
+  void a_task_that_cannot_start_yet_stays_open_and_says_why(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.preparingMeetings());
+    at.createPack();
+    assertThat(done(at.send(at.manager)).tasks())
+        .singleElement()
+        .satisfies(task -> assertThat(task.obstacle()).isPresent());
+    done(at.record("request"));
+    assertThat(at.state("papers-sent")).isEqualTo(StepStatus.State.OPEN);
+    assertThat(done(at.send(at.manager)).tasks()).isEmpty();
+  }
+
+  @Test
+  void the_meeting_shows_who_has_yet_to_declare_to_those_who_run_it(TestStore db) {
+    Fixture at = new Fixture(db, Northshire.declaring());
+    PersonId nurse = new PersonId("nurse");
+    Function<TenantUser, MeetingView> view =
+        user -> at.casework.meetings().view(user, "panel", at.meeting.meeting()).orElseThrow();
+    assertThat(view.apply(at.manager).undeclaredCases(nurse)).containsExactly(at.reference);
+    assertThat(view.apply(at.panel.who("officer")).undeclaredCases(nurse)).isEmpty();
+    done(
+        at.casework
+            .access()
+            .execute(
+                at.panel.who("nurse"),
+                at.reference,
+                new AccessCommand.Declare(nurse, Set.of("no-conflict")),
+                CommandOptions.now()));
+    assertThat(view.apply(at.manager).undeclaredCases(nurse)).isEmpty();
+  }
+}

@@ -1,0 +1,599 @@
+package org.candour.application.meetings.packs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.text.PDFTextStripper;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.access.AccessService;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileKeys;
+import org.candour.application.cases.files.FileStorageConfig;
+import org.candour.application.cases.files.IncomingFile;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.application.common.command.ReviewCommand;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.LeaseRepository;
+import org.candour.application.meetings.packs.PackCopyRow.State;
+import org.candour.application.meetings.packs.PackView.Part;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.PdfChecker;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.PaperFixture;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.Northshire;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.candour.proof.ByteString;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("The pack of a meeting or a review")
+class PackServiceTest {
+  private static final FileStorageConfig VAULT =
+      FileStorageConfig.of(new FileKeys(ByteString.of(new byte[32])));
+
+  /** The referral is visible to the panel, the business unit and the referrer. */
+  private static final Framework RESTRICTED =
+      Northshire.having(
+          CaseAccessRules.notSet(),
+          Map.of(
+              "form",
+              PaperFixture.of(
+                  "form",
+                  "Referral form",
+                  Northshire.FIRST.reviews().get("rapid").rule(),
+                  "rapid",
+                  List.of(Paper.REFERRAL),
+                  List.of(
+                      new Paper.Access(
+                          new Owner.OfBody("panel", "the Review Panel"),
+                          Optional.empty(),
+                          Optional.empty(),
+                          Optional.empty())))));
+
+  /** A case with a return and a participant from the council. */
+  private record Fixture(PanelFixture panel, String reference, PackTarget of) {
+    static Fixture on(TestStore db) {
+      PanelFixture panel = PanelFixture.appointed(db);
+      panel.appoint("clerk", "council", "agency", Optional.empty());
+      String reference = DecidedCase.referred(panel);
+      panel.onCase(
+          "manager",
+          reference,
+          new AgencyCommand.NameAgencies("review-1", Set.of("police", "council")));
+      done(
+          panel
+              .casework()
+              .access()
+              .execute(
+                  panel.who("manager"),
+                  reference,
+                  new AccessCommand.TakePart(panel.who("clerk").person(), "council", true),
+                  CommandOptions.now()));
+      return new Fixture(panel, reference, new PackTarget.OfReview(reference, "review-1"));
+    }
+
+    /** Returns the fixture with its clock advanced by these minutes. */
+    Fixture later(int minutes) {
+      return new Fixture(panel.minutes(minutes), reference, of);
+    }
+
+    /** A request can be made only by a person without access, so the contact is removed first. */
+    void grantsAccess(String name) {
+      PersonId person = panel.who(name).person();
+      AccessService access = panel.casework().access();
+      done(
+          access.execute(
+              panel.who("manager"),
+              reference,
+              new AccessCommand.EndPart(person, "council"),
+              CommandOptions.now()));
+      done(access.requestAccess(panel.who(name), reference, "An audit.", CommandOptions.now()));
+      done(
+          access.execute(
+              panel.who("manager"),
+              reference,
+              new AccessCommand.GiveAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)),
+              CommandOptions.now()));
+    }
+
+    PackService service() {
+      return new PackService(
+          panel.db().store(),
+          new ReferenceDataCache(new StubPolicyTextService(RESTRICTED)),
+          panel::now,
+          VAULT,
+          new PackWorkTrigger());
+    }
+
+    void runBackgroundWork() {
+      PackWorkTrigger trigger = new PackWorkTrigger();
+      new PackPdfGenerator(
+              panel.db().store(),
+              new ReferenceDataCache(new StubPolicyTextService(RESTRICTED)),
+              panel::now,
+              VAULT,
+              trigger)
+          .run("node", true);
+    }
+
+    PackListView makes() {
+      PackListView view = done(service().make(panel.who("manager"), of));
+      runBackgroundWork();
+      return view;
+    }
+
+    PackView seenBy(String person, int number) {
+      return service().view(panel.who(person), of, number).orElseThrow();
+    }
+
+    Part part(String person, String title) {
+      return seenBy(person, 1).parts().stream()
+          .filter(part -> part.title().contains(title))
+          .findFirst()
+          .orElseThrow();
+    }
+
+    byte[] file(String person, int number) throws IOException {
+      if (service().open(panel.who(person), of, number).isEmpty()) {
+        service().requestPdf(panel.who(person), of, number);
+        runBackgroundWork();
+      }
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      service().open(panel.who(person), of, number).orElseThrow().content().writeTo(out);
+      return out.toByteArray();
+    }
+
+    String text(String person, int number, int from, int to) throws IOException {
+      try (PDDocument pdf = Loader.loadPDF(file(person, number))) {
+        PDFTextStripper text = new PDFTextStripper();
+        text.setStartPage(from);
+        text.setEndPage(to);
+        return text.getText(pdf);
+      }
+    }
+
+    void names(String name) {
+      panel.onCase(
+          "manager",
+          reference,
+          new ReviewCommand.RecordFacts(Map.of("name", new Value.Text(name))));
+    }
+
+    void attaches(String name) throws IOException {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      try (PDDocument pdf = new PDDocument()) {
+        pdf.addPage(new PDPage());
+        pdf.addPage(new PDPage());
+        pdf.save(out);
+      }
+      done(
+          new AttachmentService(
+                  panel.db().store(),
+                  new ReferenceDataCache(new StubPolicyTextService()),
+                  panel::now,
+                  VAULT)
+              .attach(
+                  panel.who("manager"),
+                  new AttachmentTarget.InCase(reference),
+                  new IncomingFile(name, new ByteArrayInputStream(out.toByteArray())),
+                  CommandOptions.now()));
+    }
+  }
+
+  @Test
+  void has_the_same_numbers_on_its_page_and_in_its_file(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.attaches("Notes.pdf");
+    ground.makes();
+    PackView pack = ground.seenBy("manager", 1);
+    assertEquals(State.MADE, pack.file().orElseThrow().state());
+    Part referral = ground.part("manager", "The referral");
+    int first = referral.place().first();
+    assertTrue(ground.text("manager", 1, first, first).contains("A fall."));
+    Part notes = ground.part("manager", "Notes.pdf");
+    assertEquals(2, notes.place().pages());
+    assertEquals(pack.pages(), notes.place().first() + 1);
+    assertTrue(
+        ground.text("manager", 1, pack.pages(), pack.pages()).contains("Notes.pdf, page 2 of 2"));
+  }
+
+  private static List<String> frontSheet(PackView pack) {
+    return pack.cover().frontSheet().stream()
+        .flatMap(section -> section.lines().stream())
+        .map(line -> line.label() + ": " + line.text())
+        .toList();
+  }
+
+  @Test
+  void opens_with_a_front_sheet_that_names_the_agencies_that_did_not_answer(TestStore db)
+      throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    PackView pack = ground.seenBy("manager", 1);
+    int page = ground.part("manager", "Return what you hold").place().first();
+
+    assertThat(frontSheet(pack))
+        .contains("Northshire Police: Received, page " + page, "Household: Not recorded")
+        .anyMatch(line -> line.matches(".*Council: Not received"))
+        .anyMatch(line -> line.endsWith(": A fall."));
+    assertThat(ground.text("manager", 1, 1, 1))
+        .contains("Received, page " + page, "Not received", "A fall.", "Contents");
+  }
+
+  @Test
+  void the_front_sheet_has_the_name_as_it_was_and_the_title_does_not(TestStore db)
+      throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.names("Łucja Example");
+    ground.makes();
+    Fixture later = ground.later(10);
+    later.names("Lucy Example");
+
+    PackView pack = later.seenBy("manager", 1);
+    assertThat(pack.cover().frontSheet())
+        .anyMatch(section -> section.heading().equals("Łucja Example"));
+    assertThat(pack.cover().title()).doesNotContain("Example");
+    assertThat(pack.file()).as("the PDF is still current").isPresent();
+    assertThat(later.text("manager", 1, 1, 1)).contains("Łucja Example");
+  }
+
+  @Test
+  void a_pack_laid_out_without_a_front_sheet_keeps_its_cover() {
+    PackLayout layout = PackLayout.read(ByteString.utf8("3\nc/1 3 1 - 3"));
+
+    assertThat(layout.hasFrontSheet()).isFalse();
+    assertThat(new FrontSheet(Optional.empty(), List.of()).sections(layout)).isEmpty();
+    assertThat(layout.frontPages()).isEqualTo(2);
+  }
+
+  @Test
+  void has_files_in_the_order_in_which_they_were_attached(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.attaches("Scan 1.pdf");
+    ground.attaches("Scan 2.pdf");
+    ground.makes();
+    assertEquals(
+        ground.part("manager", "Scan 1.pdf").place().first() + 2,
+        ground.part("manager", "Scan 2.pdf").place().first());
+  }
+
+  @Test
+  void shows_everybody_what_they_may_read_and_keeps_the_numbers(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    assertTrue(
+        ground.service().view(ground.panel().who("clerk"), ground.of(), 1).isEmpty(),
+        "an agency contact reads no pack");
+    ground.grantsAccess("clerk");
+    Part returned = ground.part("manager", "Return what you hold");
+    assertEquals(returned.place(), ground.part("clerk", "Return what you hold").place());
+    PackView clerk = ground.seenBy("clerk", 1);
+    assertEquals(1, clerk.parts().stream().filter(part -> !part.shown()).count());
+    assertTrue(clerk.file().isEmpty(), "the file of those who may read more is not theirs");
+    String all = ground.text("clerk", 1, 1, 99);
+    assertFalse(all.contains("A fall."), all);
+    assertFalse(all.contains("The referral"), all);
+    int page = returned.place().first();
+    assertTrue(ground.text("clerk", 1, page, page).contains("Return what you hold"));
+    assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
+  }
+
+  @Test
+  void is_hidden_from_others_and_made_only_by_the_business_unit(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    ground.panel().holds("head", "schools");
+    ground.makes();
+    assertTrue(ground.service().list(ground.panel().who("head"), ground.of()).isEmpty());
+    assertTrue(ground.service().view(ground.panel().who("head"), ground.of(), 1).isEmpty());
+    assertTrue(ground.service().open(ground.panel().who("head"), ground.of(), 1).isEmpty());
+    assertInstanceOf(
+        Outcome.NotFound.class, ground.service().make(ground.panel().who("head"), ground.of()));
+    assertInstanceOf(
+        Outcome.Refused.class, ground.service().make(ground.panel().who("nurse"), ground.of()));
+  }
+
+  @Test
+  void stays_as_it_was_made_and_what_comes_later_is_a_supplement(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    assertInstanceOf(
+        Outcome.Refused.class, ground.service().make(ground.panel().who("manager"), ground.of()));
+    PackView before = ground.seenBy("manager", 1);
+    Fixture later = ground.later(10);
+    later.attaches("Late.pdf");
+    assertEquals(
+        1, later.service().list(later.panel().who("manager"), later.of()).orElseThrow().fresh());
+    later.makes();
+    assertEquals(before.parts(), later.seenBy("manager", 1).parts());
+    PackView supplement = later.seenBy("manager", 2);
+    assertEquals(List.of("Late.pdf"), supplement.parts().stream().map(Part::title).toList());
+    assertTrue(later.text("manager", 2, 1, 1).contains("Late papers 1, page 1 of"));
+  }
+
+  @Test
+  void counts_as_having_read_the_returns(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    ReturnLocator locator = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
+    assertTrue(read(ground, locator).isEmpty());
+    ground.seenBy("nurse", 1);
+    assertTrue(read(ground, locator).isPresent());
+  }
+
+  @Test
+  void counts_as_read_for_a_user_who_only_downloads_its_pdf(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    ReturnLocator locator = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
+    assertTrue(
+        ground.service().requestPdf(ground.panel().who("nurse"), ground.of(), 1).isPresent());
+    assertTrue(read(ground, locator).isPresent());
+  }
+
+  @Test
+  void tells_the_panel_of_a_return_that_was_withdrawn_since(TestStore db) {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    PanelFixture later = ground.later(2).panel();
+    ReturnCommand back = new ReturnCommand.TakeBackReturn("review-1", "returns", "police");
+    done(
+        later
+            .casework()
+            .returns()
+            .execute(later.who("officer"), ground.reference(), back, CommandOptions.now()));
+    assertEquals(
+        List.of(new Passage.Words("This was withdrawn after the pack was created.")),
+        ground.later(3).part("nurse", "Return what you hold").passages());
+  }
+
+  private static Optional<?> read(Fixture ground, ReturnLocator locator) {
+    return ground
+        .panel()
+        .casework()
+        .returns()
+        .view(ground.panel().who("officer"), locator)
+        .orElseThrow()
+        .sent()
+        .orElseThrow()
+        .read();
+  }
+
+  @Test
+  void is_made_again_without_what_was_erased(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.makes();
+    PackView before = ground.seenBy("manager", 1);
+    ground
+        .service()
+        .note(
+            ground.panel().who("nurse"),
+            ground.of(),
+            1,
+            ground.part("nurse", "The referral").key(),
+            "Ask about the fall.");
+    assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
+    assertEquals("", ground.part("manager", "The referral").note());
+    String key = ground.part("manager", "The referral").key();
+    long place = Long.parseLong(key.substring(key.indexOf('/') + 1));
+    done(
+        ground
+            .panel()
+            .casework()
+            .cases()
+            .execute(
+                ground.panel().who("manager"),
+                ground.reference(),
+                new ErasureCommand.Erase(
+                    List.of(new ErasureCommand.Erase.Answer(place, "summary")),
+                    "The family asked."),
+                CommandOptions.now()));
+    assertTrue(ground.seenBy("manager", 1).file().isEmpty(), "no file repeats it");
+    assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
+    assertFalse(ground.text("manager", 1, 1, 99).contains("A fall."));
+    assertEquals(
+        before.parts().stream().map(Part::place).toList(),
+        ground.seenBy("manager", 1).parts().stream().map(Part::place).toList());
+  }
+
+  @Test
+  void of_a_meeting_holds_its_agenda_and_each_of_its_cases(TestStore db) throws IOException {
+    DecidedCase decided = DecidedCase.on(db);
+    Fixture ground =
+        new Fixture(
+            decided.at(),
+            decided.reference(),
+            new PackTarget.OfMeeting("panel", decided.meeting()));
+    ground.makes();
+    PackView pack = ground.seenBy("nurse", 1);
+    List<String> titles = pack.parts().stream().map(Part::title).toList();
+    assertEquals("Agenda", titles.get(0));
+    assertThat(frontSheet(pack).stream().map(line -> line.split(":", -1)[0]))
+        .containsSubsequence(
+            "Partnership", "Group", "Date and time", "Chair", "Reference", "Decision required");
+    assertThat(frontSheet(pack)).contains("Chair: director");
+    assertTrue(titles.contains("Northshire Police: The referral"), titles::toString);
+    assertTrue(ground.text("nurse", 1, 1, 99).contains("A fall."));
+    assertEquals(List.of(), PdfChecker.findings(ground.file("nurse", 1)));
+  }
+
+  @Test
+  void says_why_it_failed_and_can_be_created_again(TestStore db) throws IOException {
+    Fixture ground = Fixture.on(db);
+    ground.attaches("Notes.pdf");
+    done(ground.service().make(ground.panel().who("manager"), ground.of()));
+    byte[] otherKey = new byte[32];
+    Arrays.fill(otherKey, (byte) 1);
+
+    new PackPdfGenerator(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(RESTRICTED)),
+            ground.panel()::now,
+            FileStorageConfig.of(new FileKeys(ByteString.of(otherKey))),
+            new PackWorkTrigger())
+        .run("node", true);
+
+    PackView.Progress failed = ground.seenBy("manager", 1).file().orElseThrow();
+    assertThat(failed.state()).isEqualTo(State.FAILED);
+    assertThat(failed.failure()).contains(PackFailure.STORAGE);
+    ground.makes();
+    assertThat(ground.seenBy("manager", 1).file().orElseThrow().percent()).isEqualTo(100);
+  }
+
+  @Test
+  void a_partnership_gets_one_worker_and_does_not_hold_up_the_others(TestStore db) {
+    Fixture busy = Fixture.on(db);
+    Fixture other = Fixture.on(new TestStore(db.server(), db.store(), db.there(), db.here()));
+    done(busy.service().make(busy.panel().who("manager"), busy.of()));
+    String lease = "packs " + busy.panel().who("manager").partnership().value();
+    db.store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(LeaseRepository.class)
+                    .tryLease(lease, "another worker", Duration.ofMinutes(1)));
+
+    other.makes();
+
+    assertThat(other.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
+    assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.WAITS);
+    db.store()
+        .inTransactionWithRetry(
+            tx ->
+                tx.repository(LeaseRepository.class)
+                    .tryLease(lease, "another worker", Duration.ZERO));
+    busy.runBackgroundWork();
+    assertThat(busy.seenBy("manager", 1).file().orElseThrow().state()).isEqualTo(State.MADE);
+  }
+
+  @Test
+  void of_a_meeting_with_several_cases_has_a_sheet_for_each_and_names_who_is_due_to_chair(
+      TestStore db) throws IOException {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String meeting =
+        done(panel
+                .casework()
+                .meetings()
+                .call(
+                    panel.who("manager"),
+                    "panel",
+                    new AtInstant(PanelFixture.TEN),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .status()
+            .meeting();
+    PackTarget target = new PackTarget.OfMeeting("panel", meeting);
+    for (String name : List.of("Ann First", "Ben Second")) {
+      String reference = DecidedCase.referred(panel);
+      panel.onCase(
+          "manager",
+          reference,
+          new ReviewCommand.RecordFacts(
+              Map.of(
+                  "name", new Value.Text(name), "died", new Value.YesNo(name.startsWith("Ann")))));
+      panel.execute(
+          meeting,
+          CommandOptions.now(),
+          new AgendaCommand.ListItem(reference, "review-1", "what-next"));
+    }
+    Fixture ground = new Fixture(panel, "", target);
+    ground.makes();
+
+    List<String> lines = frontSheet(ground.seenBy("nurse", 1));
+    assertThat(lines).contains("Chair: inspector", "Chair: director");
+    assertThat(lines)
+        .filteredOn(line -> line.startsWith("Reference: "))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+    assertThat(lines)
+        .filteredOn(line -> line.contains("Received, page"))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
+    assertThat(ground.text("nurse", 1, 1, 1)).contains("Ann First").doesNotContain("Ben Second");
+    assertThat(ground.text("nurse", 1, 2, 2)).contains("Ben Second");
+  }
+
+  @Test
+  void keeps_its_front_sheet_and_pdf_when_attendance_and_the_chair_are_recorded(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String meeting =
+        done(panel
+                .casework()
+                .meetings()
+                .call(
+                    panel.who("manager"),
+                    "panel",
+                    new AtInstant(PanelFixture.TEN),
+                    MeetingMode.IN_ROOM,
+                    CommandOptions.now()))
+            .status()
+            .meeting();
+    for (boolean died : List.of(true, false)) {
+      String reference = DecidedCase.referred(panel);
+      panel.onCase(
+          "manager",
+          reference,
+          new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(died))));
+      panel.execute(
+          meeting,
+          CommandOptions.now(),
+          new AgendaCommand.ListItem(reference, "review-1", "what-next"));
+    }
+    Fixture before = new Fixture(panel, "", new PackTarget.OfMeeting("panel", meeting));
+    before.makes();
+    List<String> created = frontSheet(before.seenBy("manager", 1));
+
+    Fixture started = before.later(5);
+    started
+        .panel()
+        .execute(
+            meeting,
+            CommandOptions.now(),
+            DecidedCase.arrives("director", AttendanceClass.MEMBER, MeetingMode.IN_ROOM));
+    started
+        .panel()
+        .execute(
+            meeting,
+            CommandOptions.now(),
+            new AttendanceCommand.TakeChair(new PersonId("director")));
+
+    assertThat(started.service().open(panel.who("manager"), started.of(), 1)).isPresent();
+    assertThat(frontSheet(started.seenBy("manager", 1))).isEqualTo(created);
+  }
+}

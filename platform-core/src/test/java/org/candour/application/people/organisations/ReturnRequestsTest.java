@@ -1,0 +1,229 @@
+package org.candour.application.people.organisations;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.candour.application.people.organisations.DirectoryFixture.contact;
+import static org.candour.application.people.organisations.DirectoryFixture.done;
+import static org.candour.application.people.organisations.DirectoryFixture.refusedFields;
+import static org.candour.application.people.organisations.DirectoryFixture.school;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.returns.RequestReceipt;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.NewContact;
+import org.candour.application.common.command.OrganisationDetails;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Requesting and chasing returns")
+class ReturnRequestsTest {
+  private static ReturnRequestCommand request(
+      Set<String> agencies,
+      List<ReturnRequestCommand.NewOrganisation> organisations,
+      boolean mailServer) {
+    return new ReturnRequestCommand.RequestReturns(
+        "review-1",
+        "returns",
+        agencies,
+        organisations,
+        Map.of(),
+        Map.of(),
+        Optional.of("Look at March."),
+        Optional.empty(),
+        Map.of(),
+        Map.of(),
+        mailServer);
+  }
+
+  private static ReturnRequestCommand chase(
+      String agency, Map<String, NewContact> contacts, boolean mailServer) {
+    return new ReturnRequestCommand.ChaseReturns(
+        "review-1", "returns", Set.of(agency), contacts, mailServer);
+  }
+
+  private static List<ReturnRequestCommand.NewOrganisation> newSchool(
+      String name, NewContact contact) {
+    return List.of(
+        new ReturnRequestCommand.NewOrganisation(school(name, ""), Optional.of(contact)));
+  }
+
+  private static Outcome<Optional<RequestReceipt>> execute(
+      DirectoryFixture unit, String reference, ReturnRequestCommand command) {
+    return unit.casework()
+        .returnRequests()
+        .execute(unit.who("ann"), reference, command, CommandOptions.now());
+  }
+
+  private static RequestReceipt send(
+      DirectoryFixture unit, String reference, ReturnRequestCommand command) {
+    return done(execute(unit, reference, command)).orElseThrow();
+  }
+
+  private static StepStatus.State state(DirectoryFixture unit, String reference, String step) {
+    return unit.casework()
+        .cases()
+        .view(unit.who("ann"), reference)
+        .orElseThrow()
+        .assessment()
+        .review("review-1")
+        .orElseThrow()
+        .step(step)
+        .orElseThrow()
+        .state();
+  }
+
+  @Test
+  void completes_the_request_step_and_reports_exactly_the_emails_that_go_out(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = unit.addSchool("Mill School", "jo");
+    String hill =
+        done(unit.add(
+                new OrganisationDetails(
+                    "schools",
+                    "Hill School",
+                    "",
+                    Optional.of("office@hill.example"),
+                    Optional.empty())))
+            .organisation();
+    String reference = unit.refer("ann", "council");
+
+    RequestReceipt receipt =
+        send(
+            unit,
+            reference,
+            request(Set.of(mill, hill, "police"), newSchool("Weir School", contact("sam")), true));
+
+    assertThat(state(unit, reference, "request")).isEqualTo(StepStatus.State.MET);
+    assertThat(receipt.deliveries())
+        .extracting(
+            RequestReceipt.Delivery::name,
+            RequestReceipt.Delivery::emailed,
+            RequestReceipt.Delivery::invited,
+            RequestReceipt.Delivery::reached)
+        .containsExactly(
+            tuple("Hill School", List.of(), List.of(), true),
+            tuple("Mill School", List.of("jo"), List.of(), true),
+            tuple("Northshire Police", List.of(), List.of(), false),
+            tuple("Weir School", List.of(), List.of("sam"), true));
+    assertThat(unit.mails())
+        .extracting(RenderedMail::address)
+        .containsExactlyInAnyOrder(
+            "office@hill.example", "jo@school.example", "sam@school.example");
+  }
+
+  @Test
+  void hands_over_a_link_that_leads_to_the_request_if_there_is_no_mail_server(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String reference = unit.refer("ann", "council");
+
+    RequestReceipt receipt =
+        send(unit, reference, request(Set.of(), newSchool("Weir School", contact("sam")), false));
+    unit.accept("sam", receipt.links().get(0));
+
+    assertThat(receipt.emailsSent()).isFalse();
+    assertThat(receipt.deliveries())
+        .noneMatch(RequestReceipt.Delivery::reached)
+        .noneMatch(RequestReceipt.Delivery::inviteeNeedsAccess);
+    ReturnLocator locator =
+        new ReturnLocator(reference, "review-1", "returns", receipt.deliveries().get(0).agency());
+    assertThat(unit.casework().returns().view(unit.who("sam"), locator).flatMap(ReturnView::words))
+        .contains("Look at March.");
+  }
+
+  @Test
+  void leaves_nothing_behind_when_any_part_is_refused(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String reference = unit.refer("ann", "council");
+
+    assertThat(
+            refusedFields(
+                execute(
+                    unit,
+                    reference,
+                    request(Set.of("unknown"), newSchool("Weir School", contact("sam")), true))))
+        .containsExactly("agencies");
+    assertThat(
+            refusedFields(
+                execute(
+                    unit,
+                    reference,
+                    request(
+                        Set.of("police"),
+                        newSchool("Weir School", new NewContact("Sam", "sam", Optional.empty())),
+                        true))))
+        .containsExactly("organisations[0].contact.address");
+    assertThat(unit.directory().organisations()).isEmpty();
+    assertThat(state(unit, reference, "request")).isEqualTo(StepStatus.State.OPEN);
+    assertThat(unit.mails()).isEmpty();
+  }
+
+  @Test
+  void still_accepts_the_step_being_recorded_separately(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String reference = unit.refer("ann", "council");
+    unit.onCase(
+        reference,
+        new AgencyCommand.AskAgencies(
+            "review-1", "returns", Set.of("police"), Map.of(), Optional.empty(), Map.of()));
+    unit.onCase(reference, DirectoryFixture.RECORD_REQUEST);
+
+    assertThat(send(unit, reference, request(Set.of("icb"), List.of(), true)).deliveries())
+        .extracting(RequestReceipt.Delivery::agency)
+        .containsExactly("icb");
+  }
+
+  @Test
+  void asks_for_an_address_rather_than_claiming_a_reminder(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String reference = unit.refer("ann", "council");
+    send(unit, reference, request(Set.of("police"), List.of(), true));
+
+    assertThat(refusedFields(execute(unit, reference, chase("police", Map.of(), true))))
+        .containsExactly("newContacts.police.address");
+    assertThat(
+            send(unit, reference, chase("police", Map.of("police", contact("pat")), true))
+                .deliveries()
+                .get(0)
+                .invited())
+        .containsExactly("pat");
+    assertThat(unit.mails())
+        .extracting(RenderedMail::address)
+        .containsExactly("pat@school.example");
+
+    send(unit, reference, chase("police", Map.of(), true));
+    assertThat(unit.mails())
+        .singleElement()
+        .satisfies(mail -> assertThat(mail.joinPath()).isPresent());
+  }
+
+  @Test
+  void is_for_the_business_unit_alone(TestStore db) {
+    DirectoryFixture unit = DirectoryFixture.on(db);
+    String mill = unit.addSchool("Mill School", "jo");
+    String reference = unit.refer("jo", mill);
+
+    assertThat(
+            unit.casework()
+                .returnRequests()
+                .execute(
+                    unit.who("jo"),
+                    reference,
+                    request(Set.of("police"), List.of(), true),
+                    CommandOptions.now()))
+        .isInstanceOf(Outcome.Refused.class);
+    assertThat(unit.casework().returnRequests().respondents(unit.who("jo"), reference)).isEmpty();
+  }
+}

@@ -1,0 +1,81 @@
+package org.candour.application.reporting.board;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.time.Month;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.reporting.figures.Viewpoint;
+import org.candour.application.reporting.summary.ReviewSummaries;
+import org.candour.document.chart.Chart;
+import org.candour.domain.time.ReportPeriod;
+import org.candour.engine.TestDates;
+import org.candour.engine.progress.FirstLimit;
+import org.candour.engine.progress.StatutoryClock.Unit;
+import org.candour.engine.summary.ReviewSummary;
+import org.junit.jupiter.api.Test;
+
+class TimelinessChartTest {
+
+  private static final LocalDate RECEIVED = LocalDate.of(2026, 6, 1);
+  private static final LocalDate DUE = LocalDate.of(2026, 6, 22);
+  private static final Optional<FirstLimit.Met> MET = Optional.of(new FirstLimit.Met(DUE, 15));
+
+  private static ReviewSummary review(String reference, Unit unit, Optional<FirstLimit.Met> met) {
+    return new ReviewSummary(
+        reference,
+        reference,
+        "review-1",
+        ReviewSummary.Kind.REVIEW,
+        "rapid",
+        "Rapid",
+        "kind",
+        RECEIVED,
+        Optional.empty(),
+        Optional.of(new FirstLimit(RECEIVED, DUE, unit, 15, met)),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        List.of());
+  }
+
+  private static Chart chart(LocalDate day, ReviewSummary... reviews) {
+    return new TimelinessChart(
+            new Viewpoint(
+                new ReviewSummaries(day, List.of(reviews), row -> ReviewSummaries.Access.OPEN),
+                Viewpoint.Purpose.READER),
+            ReportPeriod.containing(day, Month.APRIL, ReportPeriod.YEAR),
+            TestDates.CALENDAR)
+        .chart();
+  }
+
+  @Test
+  void a_review_that_is_open_after_its_limit_is_late() {
+    ReviewSummary done = review("A", Unit.WORKING_DAY, MET);
+    ReviewSummary open = review("B", Unit.WORKING_DAY, Optional.empty());
+
+    assertThat(chart(DUE, done, open).headline()).startsWith("1 of 1 review");
+    Chart later = chart(DUE.plusDays(7), done, open);
+    assertThat(later.headline()).startsWith("1 of 2 reviews");
+    assertThat(later.rows())
+        .contains(List.of("B", "20 working days so far", "15 working days", "Late"));
+  }
+
+  @Test
+  void every_review_has_a_dot_whatever_the_unit_of_its_limit() {
+    String svg =
+        chart(
+                DUE,
+                review("A", Unit.DAY, MET),
+                review("B", Unit.DAY, MET),
+                review("C", Unit.WORKING_DAY, MET))
+            .toSvg()
+            .orElseThrow();
+
+    assertThat(svg.split("<circle", -1)).hasSize(4);
+    assertThat(svg).contains("Limit: 15 days", "Limit: 15 working days");
+  }
+}

@@ -1,0 +1,119 @@
+package org.candour.application.reporting.summary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.ReviewSummary;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Summaries of reviews")
+class ReviewSummaryQueryTest {
+  private static final LocalDate AGREED = LondonTime.dayOf(TestStore.NOW);
+
+  private static String caseWithAction(PanelFixture panel) {
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "police",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    String reference =
+        done(panel.casework().cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+            .reference();
+    panel.onCase(
+        "manager",
+        reference,
+        new ActionCommand.AgreeActions(
+            "review-1",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("Tell each other sooner."),
+            List.of(
+                new ActionCommand.AgreeActions.Agreed(
+                    "Answer within an hour.", "police", Optional.empty(), AGREED.plusDays(10)))));
+    return reference;
+  }
+
+  private static ReviewSummaries read(PanelFixture panel, String person) {
+    return new QueryRunner(
+            panel.db().store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
+        .read(panel.who(person), request -> new ReviewSummaryQuery(request).read())
+        .orElseThrow();
+  }
+
+  @Test
+  void follow_the_case_and_give_its_values_as_at_an_earlier_day(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    String reference = caseWithAction(panel);
+    assertThat(read(panel, "manager").reviews().get(0).actions().get(0).isOpen()).isTrue();
+    PanelFixture later = new PanelFixture(db, TestStore.NOW.plus(Duration.ofDays(20)));
+    done(
+        later
+            .casework()
+            .actions()
+            .report(
+                later.who("manager"),
+                reference,
+                new ActionReportCommand.ReportAction(
+                    "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "It is in use."),
+                CommandOptions.now()));
+
+    ReviewSummaries rebuilt = read(later, "manager");
+
+    ReviewSummary review = rebuilt.reviews().get(0);
+    assertThat(read(later, "manager").reviews()).as("as stored").containsExactly(review);
+    assertThat(review.recommendations()).hasSize(1);
+    assertThat(review.actions().get(0).onTime()).contains(false);
+    assertThat(review.actions().get(0).agreed()).isEqualTo(AGREED);
+    ReviewSummaries before = rebuilt.asAt(AGREED.plusDays(19));
+    assertThat(before.reviews().get(0).actions().get(0).isOverdue(before.day())).isTrue();
+    assertThat(rebuilt.asAt(AGREED.minusDays(1)).reviews()).isEmpty();
+  }
+
+  @Test
+  void say_who_may_open_a_row_and_leave_out_a_conflict_of_interest(TestStore db) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    panel.appoint("teacher", "schools", "agency", Optional.empty());
+    String reference = caseWithAction(panel);
+    ReviewSummary review = read(panel, "manager").reviews().get(0);
+    assertThat(read(panel, "manager").mayOpen(review)).isTrue();
+    assertThat(read(panel, "nurse").mayOpen(review)).isTrue();
+    assertThat(read(panel, "teacher").access(review)).isEqualTo(ReviewSummaries.Access.COUNTED);
+
+    done(
+        panel
+            .casework()
+            .access()
+            .execute(
+                panel.who("manager"),
+                reference,
+                new AccessCommand.DeclareConflict(new PersonId("nurse"), "A neighbour."),
+                CommandOptions.now()));
+
+    assertThat(read(panel, "nurse").access(review)).isEqualTo(ReviewSummaries.Access.CONFLICT);
+    assertThat(read(panel, "nurse").reviews()).isEmpty();
+    assertThat(read(panel, "nurse").includingConflicts()).hasSize(1);
+  }
+}

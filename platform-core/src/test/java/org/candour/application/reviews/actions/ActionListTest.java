@@ -1,0 +1,276 @@
+package org.candour.application.reviews.actions;
+
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.PanelFixture;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.ActionReportCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Actions over all cases")
+class ActionListTest {
+  private static final LocalDate TODAY = LocalDate.ofInstant(TestStore.NOW, ZoneOffset.UTC);
+
+  /** A police case with an action owned by the schools, which have no other involvement. */
+  private record Agreed(PanelFixture panel, String reference) {
+    static Agreed on(TestStore db) {
+      PanelFixture panel = PanelFixture.appointed(db);
+      panel.appoint("clerk", "icb", "agency", Optional.empty());
+      panel.appoint("teacher", "schools", "agency", Optional.empty());
+      panel.appoint("head", "schools", "agency", Optional.empty());
+      return in(panel);
+    }
+
+    static Agreed in(PanelFixture panel) {
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
+              "rapid",
+              "police",
+              Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+              Map.of("summary", new Value.Text("A fall.")));
+      String reference =
+          done(panel.casework().cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+              .reference();
+      Agreed all = new Agreed(panel, reference);
+      panel.onCase(
+          "manager",
+          reference,
+          new ActionCommand.AgreeActions(
+              "review-1",
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of("Tell each other sooner."),
+              List.of(
+                  all.action("Ring the police on the same day.", "schools", Optional.empty(), 30),
+                  all.action("Answer within an hour.", "police", Optional.empty(), 10))));
+      return all;
+    }
+
+    ActionCommand.AgreeActions.Agreed action(
+        String what, String agency, Optional<PersonId> person, int days) {
+      return new ActionCommand.AgreeActions.Agreed(what, agency, person, TODAY.plusDays(days));
+    }
+
+    List<String> seenBy(String person, ActionSearchCriteria criteria) {
+      return panel.casework().actions().list(panel.who(person), criteria, 1).rows().stream()
+          .map(view -> view.action().what().words())
+          .toList();
+    }
+
+    /** Returns the actions on this person's work list. */
+    List<ListRows.WorkRow> listed(String person) {
+      ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
+      return panel.casework().lists().work(panel.who(person), workFilter, 1).due().rows().stream()
+          .filter(
+              row ->
+                  row.task().filter(task -> task.kind() == ListRows.Task.Kind.ACTION).isPresent())
+          .toList();
+    }
+
+    List<String> ownOf(String person) {
+      return listed(person).stream().map(row -> row.task().orElseThrow().step()).toList();
+    }
+
+    Optional<ActionView> action(String person, String action) {
+      return panel.casework().actions().view(panel.who(person), reference, action);
+    }
+
+    Outcome<ActionView> reports(String person, String action, Progress progress) {
+      return panel
+          .casework()
+          .actions()
+          .report(
+              panel.who(person),
+              reference,
+              new ActionReportCommand.ReportAction(
+                  action, progress, "All teachers know the number."),
+              CommandOptions.now());
+    }
+  }
+
+  @Test
+  void show_an_owner_only_their_own_action(TestStore db) {
+    Agreed all = Agreed.on(db);
+    String ownActionText = "Ring the police on the same day.";
+    assertEquals(
+        List.of("Answer within an hour.", ownActionText),
+        all.seenBy("manager", ActionSearchCriteria.open()));
+    assertEquals(List.of(ownActionText), all.seenBy("teacher", ActionSearchCriteria.open()));
+    assertEquals(List.of(), all.seenBy("clerk", ActionSearchCriteria.open()));
+    assertTrue(
+        all.panel().casework().cases().view(all.panel().who("teacher"), all.reference()).isEmpty());
+    ActionView seen = all.action("teacher", "action-1").orElseThrow();
+    assertEquals(Optional.empty(), seen.recommendation());
+    assertFalse(seen.inCase());
+    for (String other : List.of("manager", "officer", "teacher", "clerk", "director")) {
+      for (String action : List.of("action-1", "action-2")) {
+        String words = action.equals("action-1") ? ownActionText : "Answer within an hour.";
+        assertEquals(
+            all.action(other, action).isPresent(),
+            all.seenBy(other, ActionSearchCriteria.open()).contains(words),
+            other + " " + action);
+      }
+    }
+  }
+
+  @Test
+  void are_listed_as_their_own_pages_show_them(TestStore db) {
+    Agreed all = Agreed.on(db);
+    done(all.reports("teacher", "action-1", Progress.DONE));
+    ActionSearchCriteria any = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
+    for (String person : List.of("manager", "officer", "teacher")) {
+      assertEquals(
+          Stream.of("action-2", "action-1").flatMap(id -> all.action(person, id).stream()).toList(),
+          all.panel().casework().actions().listAll(all.panel().who(person), any),
+          person);
+    }
+  }
+
+  @Test
+  void take_no_more_statements_for_more_cases_and_log_each(TestStore db) {
+    Agreed first = Agreed.on(db);
+    int forOne = statementsOfList(first, "manager");
+    List<Agreed> others = Stream.generate(() -> Agreed.in(first.panel())).limit(4).toList();
+    first.panel().appoint("deputy", "council", "post", Optional.of("manager"));
+    assertTrue(statementsOfList(first, "deputy") <= forOne + 1);
+    for (Agreed other : others) {
+      String id =
+          db.get(tx -> tx.cases().byReference(db.here(), other.reference())).orElseThrow().id();
+      assertTrue(
+          db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
+              .anyMatch(row -> row.what() == ReadKind.ACTIONS));
+    }
+  }
+
+  private static int statementsOfList(Agreed all, String person) {
+    return StatementRecorder.during(() -> all.seenBy(person, ActionSearchCriteria.open())).size();
+  }
+
+  @Test
+  void appear_on_the_work_list_with_what_is_to_be_done(TestStore db) {
+    Agreed all = Agreed.on(db);
+    ListRows.WorkRow action = all.listed("teacher").get(0);
+    assertEquals("Ring the police on the same day.", action.stepName());
+    assertEquals("Case " + all.reference(), action.title());
+    String id = db.get(tx -> tx.cases().byReference(db.here(), all.reference())).orElseThrow().id();
+    assertTrue(
+        db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
+            .anyMatch(row -> row.person().equals(new PersonId("teacher")) && !row.refused()),
+        "what it says is read from the case");
+    done(all.reports("teacher", "action-1", Progress.DONE));
+    assertEquals(
+        "Review the update: Ring the police on the same day.",
+        all.listed("manager").get(0).stepName());
+  }
+
+  @Test
+  void are_reported_on_by_their_owner_and_then_accepted(TestStore db) {
+    Agreed all = Agreed.on(db);
+    assertEquals(List.of("action-1"), all.ownOf("teacher"));
+    assertEquals(List.of("action-2"), all.ownOf("officer"));
+    assertInstanceOf(Outcome.NotFound.class, all.reports("clerk", "action-1", Progress.DONE));
+    assertInstanceOf(Outcome.NotFound.class, all.reports("teacher", "action-2", Progress.DONE));
+    done(all.reports("teacher", "action-1", Progress.DONE));
+    assertEquals(List.of(), all.ownOf("teacher"));
+    assertEquals(List.of("action-1"), all.ownOf("manager"));
+    all.panel()
+        .onCase(
+            "manager",
+            all.reference(),
+            new ActionCommand.AnswerAction("action-1", true, Optional.empty()));
+    assertEquals(List.of(), all.ownOf("manager"));
+    assertEquals(
+        List.of("Ring the police on the same day."),
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.CLOSED, "")));
+  }
+
+  @Test
+  void are_searchable_by_agency_type_and_text_and_access_is_logged(TestStore db) {
+    Agreed all = Agreed.on(db);
+    assertEquals(
+        1,
+        all.seenBy("manager", new ActionSearchCriteria("police", "", ProgressFilter.ALL, ""))
+            .size());
+    assertEquals(
+        2,
+        all.seenBy("manager", new ActionSearchCriteria("", "rapid", ProgressFilter.ALL, ""))
+            .size());
+    assertEquals(
+        0,
+        all.seenBy("manager", new ActionSearchCriteria("", "other", ProgressFilter.ALL, ""))
+            .size());
+    assertEquals(
+        1,
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, "HOUR")).size());
+    assertEquals(
+        2,
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, "sooner"))
+            .size());
+    assertEquals(
+        0,
+        all.seenBy("teacher", new ActionSearchCriteria("", "", ProgressFilter.ALL, "sooner"))
+            .size());
+    assertEquals(
+        0,
+        all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.OVERDUE, "")).size());
+    assertEquals(1, all.seenBy("teacher", ActionSearchCriteria.open()).size());
+    String id = db.get(tx -> tx.cases().byReference(db.here(), all.reference())).orElseThrow().id();
+    assertTrue(
+        db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
+            .anyMatch(
+                row ->
+                    row.what() == ReadKind.ACTIONS
+                        && row.person().equals(new PersonId("teacher"))));
+  }
+
+  @Test
+  void are_for_the_person_who_is_named(TestStore db) {
+    Agreed all = Agreed.on(db);
+    all.panel()
+        .onCase(
+            "manager",
+            all.reference(),
+            new ActionCommand.ChangeAction(
+                "action-1",
+                "schools",
+                Optional.of(new PersonId("head")),
+                TODAY.plusDays(40),
+                "She does it."));
+    assertEquals(List.of("action-1"), all.ownOf("head"));
+    assertEquals(List.of(), all.ownOf("teacher"));
+  }
+
+  @Test
+  void are_found_by_pasted_text_and_without_exact_punctuation(TestStore db) {
+    Agreed all = Agreed.on(db);
+    for (String text : List.of("within\tan\u000bhour", "with\u00adin an-hour")) {
+      assertEquals(
+          List.of("Answer within an hour."),
+          all.seenBy("manager", new ActionSearchCriteria("", "", ProgressFilter.ALL, text)));
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package org.candour.application.reviews.contacts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
+import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ContactCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.messaging.mail.MailItem;
+import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.Contacts;
+import org.candour.engine.contacts.Promise;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+class ContactServiceTest {
+
+  private record Scenario(Casework casework, TenantUser unit, String reference) {
+    static Scenario on(TestStore db) {
+      Casework casework = RequestedReturnsFixture.referred(db).casework();
+      TenantUser unit = RequestedReturnsFixture.who(db, "ann");
+      Value yes = new Value.YesNo(true);
+      ReferralCommand.Refer referral =
+          new ReferralCommand.Refer(
+              "rapid",
+              "council",
+              Map.of("child", yes, "abuse", yes),
+              Map.of("summary", new Value.Text("A fall.")),
+              ReferralCommand.ReferredFamily.of(
+                  Map.of(), List.of(Map.of("name", new Value.Text("Ann Reed")))));
+      return new Scenario(
+          casework,
+          unit,
+          done(casework.cases().refer(unit, referral, CommandOptions.now())).reference());
+    }
+
+    CaseView execute(CaseCommand command) {
+      String tag = casework.cases().view(unit, reference).orElseThrow().tag();
+      return done(
+          casework
+              .cases()
+              .execute(unit, reference, command, CommandOptions.now().withVersionTag(tag)));
+    }
+
+    Contacts contacts() {
+      return casework.contacts().view(unit, reference).orElseThrow().contacts();
+    }
+  }
+
+  private static CaseView done(Outcome<CaseView> outcome) {
+    assertThat(outcome).isInstanceOf(Outcome.Done.class);
+    return ((Outcome.Done<CaseView>) outcome).result();
+  }
+
+  @Test
+  void every_detail_can_be_erased_even_a_date(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    List<JournalEntry> history =
+        scenario
+            .execute(
+                new ContactCommand.ChangeContactDetails(
+                    "relative-1",
+                    Map.of(
+                        "telephone",
+                        new Value.Text("01632 960 001"),
+                        "date-to-avoid",
+                        new Value.Moment(new OnDate(LocalDate.of(2025, 5, 6))))))
+            .history();
+    long place = history.get(history.size() - 1).place();
+    assertThat(scenario.contacts().people().get(0).detail("date-to-avoid")).contains("6 May 2025");
+
+    scenario.execute(
+        new ErasureCommand.Erase(
+            List.of(
+                new ErasureCommand.Erase.Answer(place, "telephone"),
+                new ErasureCommand.Erase.Answer(place, "date-to-avoid")),
+            "Asked to."));
+
+    assertThat(scenario.contacts().people().get(0).details().values())
+        .containsOnly(new Value.Erased());
+  }
+
+  @Test
+  void numbers_practitioners_and_promises_in_order(TestStore db) {
+    Scenario scenario = Scenario.on(db);
+    for (String name : List.of("Al", "Bo")) {
+      scenario.execute(new ContactCommand.AddPractitioner(Map.of("name", new Value.Text(name))));
+      scenario.execute(
+          new ContactCommand.MakePromise(
+              "relative-1", "Ring about " + name, LocalDate.of(2099, 1, 1)));
+    }
+    scenario.execute(new ContactCommand.ClosePromise("promise-2", "Rang."));
+
+    assertThat(scenario.contacts().people())
+        .extracting(Contact::id)
+        .containsExactly("relative-1", "practitioner-1", "practitioner-2");
+    assertThat(scenario.contacts().promises())
+        .extracting(Promise::isOpen)
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void is_found_by_an_agency_contact_only_once_they_are_named_as_the_lead(TestStore db) {
+    new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
+    Scenario scenario = Scenario.on(db);
+    TenantUser officer = RequestedReturnsFixture.who(db, "officer");
+    assertThat(scenario.casework().contacts().view(officer, scenario.reference())).isEmpty();
+
+    scenario.execute(new ContactCommand.NameFamilyContact(officer.person()));
+
+    assertThat(
+            scenario
+                .casework()
+                .contacts()
+                .view(officer, scenario.reference())
+                .orElseThrow()
+                .contacts()
+                .people())
+        .extracting(Contact::name)
+        .containsExactly("Ann Reed");
+    assertThat(scenario.casework().lists().find(officer, scenario.reference(), 1).rows())
+        .hasSize(1);
+  }
+
+  @Test
+  void emails_the_person_who_is_named_as_the_lead(TestStore db) {
+    new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
+    PersonId officer = new PersonId("officer");
+    db.run(
+        tx ->
+            tx.appointments()
+                .upsertPerson(
+                    db.here(),
+                    new PersonRow(officer, "Officer", Optional.of("officer@example.org"))));
+    Scenario scenario = Scenario.on(db);
+
+    scenario.execute(new ContactCommand.NameFamilyContact(officer));
+
+    MailOutbox outbox =
+        new MailOutbox(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService()),
+            () -> TestStore.NOW.plus(Duration.ofHours(1)));
+    assertThat(outbox.next(db.here()).orElseThrow().items())
+        .extracting(MailItem::subject)
+        .contains("You are the family contact (" + scenario.reference() + ")");
+  }
+}

@@ -1,0 +1,152 @@
+package org.candour.application.reviews.reports;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Northshire;
+import org.candour.engine.PathwayFixtures;
+import org.candour.persistence.TestStore;
+
+/** A decided case in the fictional partnership, whose policy has a report with seven headings. */
+public record ReportFixture(DecidedCase decided, Framework framework) {
+
+  public static final String REVIEW = "review-1";
+
+  public static ReportFixture on(TestStore db) {
+    return new ReportFixture(DecidedCase.on(db), policy());
+  }
+
+  static Framework policy() {
+    ReviewType plain = PathwayFixtures.rapidReview(10);
+    ReportTemplate report =
+        new ReportTemplate(
+            "Outcome report",
+            "National Panel",
+            Optional.of("panel@example.org"),
+            Optional.of("summary"),
+            List.of("what-next"),
+            List.of("notice"),
+            Optional.empty(),
+            List.of(
+                section("details", List.of(ReportTemplate.Listing.CASE_DETAILS), List.of("abuse")),
+                section("family", List.of(ReportTemplate.Listing.FAMILY), List.of()),
+                section("facts", List.of(), List.of("summary")),
+                section("analysis", List.of(), List.of()),
+                section("decision", List.of(ReportTemplate.Listing.DECISION), List.of("reasons")),
+                section("agencies", List.of(ReportTemplate.Listing.AGENCIES), List.of()),
+                section("deciders", List.of(ReportTemplate.Listing.DECISION_MAKERS), List.of())));
+    return Northshire.version(
+        1,
+        LocalDate.of(2026, 1, 1),
+        new ReviewType(
+            plain.id(),
+            plain.name(),
+            plain.concept(),
+            plain.rule(),
+            plain.onlyWhen(),
+            plain.tests(),
+            plain.referral(),
+            plain.steps(),
+            plain.prohibits(),
+            plain.until(),
+            plain.blind(),
+            plain.otherwise(),
+            plain.mails(),
+            Optional.of(report),
+            Optional.empty()));
+  }
+
+  private static ReportTemplate.Section section(
+      String id, List<ReportTemplate.Listing> shows, List<String> answers) {
+    return new ReportTemplate.Section(
+        id, Sentence.capitalise(id), Optional.empty(), shows, answers, List.of("has-" + id), false);
+  }
+
+  public Casework casework() {
+    return new Casework(
+        decided.at().db().store(),
+        new ReferenceDataCache(new StubPolicyTextService(framework)),
+        decided.at()::now);
+  }
+
+  public TenantUser who(String person) {
+    return decided.at().who(person);
+  }
+
+  ReportView view(String person) {
+    return casework().reports().view(who(person), decided.reference(), REVIEW).orElseThrow();
+  }
+
+  Outcome<ReportView> execute(String person, ReportCommand command) {
+    return casework()
+        .reports()
+        .execute(who(person), decided.reference(), command, CommandOptions.now());
+  }
+
+  Outcome<ReportView> save(String person, String section, String text, long revision) {
+    return execute(
+        person, new ReportCommand.SaveReportSection(REVIEW, section, Optional.of(text), revision));
+  }
+
+  void setEmailAddress(String person) {
+    TestStore db = decided.at().db();
+    PersonRow row =
+        new PersonRow(new PersonId(person), person, Optional.of(person + "@example.org"));
+    db.run(tx -> tx.appointments().upsertPerson(db.here(), row));
+  }
+
+  /** Returns the emails that are sent in the next ten minutes. */
+  List<RenderedMail> sendEmails() {
+    TestStore db = decided.at().db();
+    MailOutbox outbox =
+        new MailOutbox(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(framework)),
+            () -> decided.at().now().plusSeconds(600));
+    List<RenderedMail> sent = new ArrayList<>();
+    for (Optional<RenderedMail> next = outbox.next(db.here());
+        next.isPresent();
+        next = outbox.next(db.here())) {
+      sent.add(next.get());
+      outbox.markSent(next.get());
+    }
+    return sent;
+  }
+
+  /** Completes the report and sends it to the chair. Returns the submission. */
+  long submit() {
+    PanelFixture.done(
+        save(
+            "manager",
+            "analysis",
+            "Nothing was shared.",
+            view("manager").status().revision("analysis")));
+    return PanelFixture.done(
+            execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty())))
+        .submission()
+        .orElseThrow();
+  }
+
+  public ReportView signOff() {
+    return PanelFixture.done(
+        execute("director", new ReportCommand.SignOffReport(REVIEW, submit())));
+  }
+}

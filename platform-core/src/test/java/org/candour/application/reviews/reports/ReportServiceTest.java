@@ -1,0 +1,412 @@
+package org.candour.application.reviews.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.candour.application.PanelFixture.done;
+import static org.candour.application.reviews.reports.ReportFixture.REVIEW;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CorrectionCommand;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReportCommand;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.document.pdf.Passage;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReportEvent;
+import org.candour.domain.journal.ReviewEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.reports.ReportStatus.State;
+import org.candour.engine.reports.ReportTask;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A review's report")
+class ReportServiceTest {
+
+  private static ReportSection section(ReportView report, String id) {
+    return report.section(id).orElseThrow();
+  }
+
+  private static List<List<String>> rows(ReportView report, String id) {
+    return section(report, id).leadingTables().stream()
+        .flatMap(table -> table.rows().stream())
+        .toList();
+  }
+
+  private static List<Reason.Kind> refusal(Outcome<?> outcome) {
+    assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+    return ((Outcome.Refused<?>) outcome).reasons().stream().map(Reason::kind).toList();
+  }
+
+  private static List<ReportTask.Kind> tasks(ReportFixture at, String person) {
+    return at.casework().reports().tasks(at.who(person)).stream().map(ReportTask::kind).toList();
+  }
+
+  private static long placeOf(ReportFixture at, Class<?> kind) {
+    return at.view("manager").caseView().history().stream()
+        .filter(entry -> kind.isInstance(entry.what()))
+        .findFirst()
+        .orElseThrow()
+        .place();
+  }
+
+  @Test
+  void is_drafted_from_the_referral_the_decision_and_the_meeting(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.decided()
+        .at()
+        .onCase(
+            "manager",
+            at.decided().reference(),
+            new FamilyCommand.AddRelative(
+                Map.of(
+                    "name",
+                    new Value.Text("Sam Reed"),
+                    "relationship",
+                    new Value.Choice("father"))));
+
+    ReportView report = at.view("manager");
+
+    assertThat(section(report, "facts").text()).isEqualTo("A fall.");
+    assertThat(section(report, "decision").text()).contains("It was serious.");
+    assertThat(rows(report, "details"))
+        .contains(
+            List.of("Our reference", at.decided().reference()),
+            List.of("Date of the meeting", "19 January 2026"));
+    assertThat(rows(report, "family"))
+        .contains(List.of("Sam Reed", "Father", "Not known", "Not known"));
+    assertThat(rows(report, "deciders"))
+        .extracting(row -> row.get(0))
+        .containsExactly("director (chair)", "inspector", "nurse");
+    assertThat(report.missingSections()).extracting(ReportSection::id).containsExactly("analysis");
+  }
+
+  private static void addRelative(ReportFixture at, String name, String relationship) {
+    at.decided()
+        .at()
+        .onCase(
+            "manager",
+            at.decided().reference(),
+            new FamilyCommand.AddRelative(
+                Map.of(
+                    "name", new Value.Text(name), "relationship", new Value.Choice(relationship))));
+  }
+
+  @Test
+  void has_a_genogram_of_the_family_as_signed_off_once_there_are_relatives(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    assertThat(section(at.view("manager"), "family").genogram()).isEmpty();
+    addRelative(at, "Sam Reed", "father");
+    assertThat(at.signOff().outdated()).isFalse();
+
+    addRelative(at, "Jo Reed", "mother");
+
+    assertThat(
+            at.casework()
+                .reports()
+                .paper(at.who("manager"), at.decided().reference(), REVIEW)
+                .orElseThrow()
+                .says())
+        .filteredOn(Passage.Picture.class::isInstance)
+        .singleElement()
+        .asString()
+        .contains("Sam Reed")
+        .doesNotContain("Jo Reed");
+  }
+
+  @Test
+  void emails_the_chair_a_link_to_sign_it_off_without_its_content(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.setEmailAddress("director");
+    at.submit();
+
+    List<RenderedMail> mails = at.sendEmails();
+
+    assertThat(mails).extracting(RenderedMail::person).containsOnly(new PersonId("director"));
+    assertThat(mails.stream().flatMap(mail -> mail.items().stream()).map(Object::toString))
+        .filteredOn(item -> item.contains("ready for you to sign off"))
+        .singleElement()
+        .asString()
+        .contains(at.decided().reference(), REVIEW);
+    assertThat(mails.toString()).doesNotContain("A fall.", "Nothing was shared.");
+  }
+
+  @Test
+  void does_not_email_a_chair_who_has_already_signed_it_off(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.setEmailAddress("director");
+    at.signOff();
+
+    assertThat(at.sendEmails().toString()).doesNotContain("sign off");
+  }
+
+  @Test
+  void answers_the_questions_that_it_covers_only_while_it_is_signed_off(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+    assertThat(covered(at, "manager")).isEmpty();
+
+    at.signOff();
+    assertThat(covered(at, "manager")).contains("has-facts", "has-analysis");
+    assertThat(covered(at, "officer")).isEmpty();
+
+    done(at.save("manager", "facts", "A push.", 0));
+    assertThat(covered(at, "manager")).isEmpty();
+  }
+
+  private static List<String> covered(ReportFixture at, String person) {
+    return at.casework()
+        .reports()
+        .coveredQuestions(at.who(person), at.decided().reference(), REVIEW);
+  }
+
+  @Test
+  void lists_the_agency_that_chaired_and_sets_apart_one_that_did_not_contribute(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.decided()
+        .at()
+        .onCase(
+            "manager",
+            at.decided().reference(),
+            new AgencyCommand.NameAgencies(REVIEW, Set.of("schools")));
+
+    List<Passage.Table> tables = section(at.view("manager"), "agencies").leadingTables();
+
+    assertThat(tables.get(0).rows())
+        .contains(
+            List.of("Northshire Council", "Chaired the meeting"),
+            List.of("Northshire Police", "Made the referral. Sent a return. Attended the meeting"));
+    assertThat(tables.get(1).rows())
+        .singleElement()
+        .satisfies(row -> assertThat(row).contains("No return received"));
+  }
+
+  @Test
+  void keeps_both_edits_when_two_people_change_different_sections(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+
+    done(at.save("manager", "analysis", "By the manager.", 0));
+    ReportView report = done(at.save("director", "facts", "By the chair.", 0));
+
+    assertThat(section(report, "analysis").text()).isEqualTo("By the manager.");
+    assertThat(section(report, "facts").text()).isEqualTo("By the chair.");
+  }
+
+  @Test
+  void does_not_overwrite_a_colleagues_edit_to_the_same_section(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    done(at.save("manager", "facts", "First.", 0));
+
+    Outcome<ReportView> stale = at.save("director", "facts", "Second.", 0);
+
+    assertThat(stale).isInstanceOf(Outcome.Changed.class);
+    ReportSection theirs = section(((Outcome.Changed<ReportView>) stale).current(), "facts");
+    assertThat(theirs.text()).isEqualTo("First.");
+    assertThat(
+            section(
+                    done(at.save("director", "facts", "First. Second.", theirs.revision())),
+                    "facts")
+                .text())
+        .isEqualTo("First. Second.");
+  }
+
+  @Test
+  void can_have_a_section_emptied_or_drafted_again(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    ReportSection emptied = section(done(at.save("manager", "facts", " ", 0)), "facts");
+    assertThat(emptied.isMissing()).isTrue();
+
+    ReportView redrafted =
+        done(
+            at.execute(
+                "manager",
+                new ReportCommand.SaveReportSection(
+                    REVIEW, "facts", Optional.empty(), emptied.revision())));
+
+    assertThat(section(redrafted, "facts").text()).isEqualTo("A fall.");
+  }
+
+  @Test
+  void cannot_be_submitted_with_an_empty_section_or_to_anyone_but_the_chair(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    assertThat(
+            refusal(
+                at.execute("manager", new ReportCommand.SubmitReport(REVIEW, Optional.empty()))))
+        .containsExactly(Reason.Kind.INPUT);
+
+    done(at.save("manager", "analysis", "Written.", 0));
+
+    assertThat(
+            refusal(
+                at.execute(
+                    "manager",
+                    new ReportCommand.SubmitReport(REVIEW, Optional.of(new PersonId("nurse"))))))
+        .containsExactly(Reason.Kind.INPUT);
+  }
+
+  @Test
+  void is_a_task_for_the_chair_who_alone_signs_it_off(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    ReportCommand signOff = new ReportCommand.SignOffReport(REVIEW, at.submit());
+    assertThat(tasks(at, "director")).containsExactly(ReportTask.Kind.SIGN_OFF);
+
+    assertThat(refusal(at.execute("manager", signOff))).containsExactly(Reason.Kind.AUTHORITY);
+    ReportView signed = done(at.execute("director", signOff));
+
+    assertThat(signed.state()).isEqualTo(State.SIGNED_OFF);
+    assertThat(signed.outdated()).isFalse();
+    assertThat(tasks(at, "director")).isEmpty();
+    GeneratedPaper paper =
+        at.casework()
+            .reports()
+            .paper(at.who("nurse"), at.decided().reference(), REVIEW)
+            .orElseThrow();
+    assertThat(paper.marking()).doesNotContain("DRAFT");
+    assertThat(paper.toString()).contains("Signed off by director");
+  }
+
+  @Test
+  void goes_back_to_the_business_unit_when_the_chair_asks_for_changes(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    long submission = at.submit();
+    assertThat(
+            refusal(
+                at.execute("director", new ReportCommand.ReturnReport(REVIEW, submission, " "))))
+        .containsExactly(Reason.Kind.INPUT);
+
+    done(at.execute("director", new ReportCommand.ReturnReport(REVIEW, submission, "Say more.")));
+
+    assertThat(tasks(at, "manager")).containsExactly(ReportTask.Kind.MAKE_CHANGES);
+    assertThat(done(at.save("manager", "facts", "A bad fall.", 0)).requestedChanges())
+        .contains("Say more.");
+    at.submit();
+    assertThat(tasks(at, "manager")).isEmpty();
+  }
+
+  @Test
+  void cannot_be_signed_off_in_a_version_that_has_since_been_edited(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    long seen = at.submit();
+    done(at.save("manager", "facts", "Changed.", 0));
+    assertThat(tasks(at, "director")).isEmpty();
+    at.submit();
+
+    assertThat(refusal(at.execute("director", new ReportCommand.SignOffReport(REVIEW, seen))))
+        .containsExactly(Reason.Kind.INTEGRITY);
+  }
+
+  @Test
+  void stays_with_a_chair_who_amends_it(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+
+    assertThat(done(at.save("director", "facts", "Amended.", 0)).canSignOff()).isTrue();
+  }
+
+  @Test
+  void needs_a_new_sign_off_after_an_edit_but_not_after_a_save_that_changes_nothing(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+    assertThat(done(at.save("manager", "facts", "A fall.\r\n", 0)).state())
+        .isEqualTo(State.SIGNED_OFF);
+
+    ReportView edited = done(at.save("manager", "facts", "A push.", 0));
+
+    assertThat(edited.state()).isEqualTo(State.DRAFT);
+    assertThat(edited.status().signOffLapsed()).isTrue();
+    assertThat(
+            at.casework()
+                .reports()
+                .paper(at.who("manager"), at.decided().reference(), REVIEW)
+                .orElseThrow()
+                .marking())
+        .contains("DRAFT");
+  }
+
+  @Test
+  void stays_as_signed_when_the_record_is_corrected(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+
+    at.decided()
+        .at()
+        .onCase(
+            "manager",
+            at.decided().reference(),
+            new CorrectionCommand.Correct(
+                placeOf(at, ReviewEvent.ReviewOpened.class), "summary", new Value.Text("A push.")));
+
+    ReportView report = at.view("manager");
+    assertThat(section(report, "facts").text()).isEqualTo("A fall.");
+    assertThat(report.outdated()).isTrue();
+    at.submit();
+    assertThat(section(at.view("manager"), "facts").text()).isEqualTo("A push.");
+  }
+
+  @Test
+  void loses_erased_text_even_after_sign_off(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.signOff();
+
+    at.decided()
+        .at()
+        .onCase(
+            "manager",
+            at.decided().reference(),
+            new ErasureCommand.Erase(
+                List.of(
+                    new ErasureCommand.Erase.Answer(
+                        placeOf(at, ReviewEvent.ReviewOpened.class), "summary"),
+                    new ErasureCommand.Erase.Answer(
+                        placeOf(at, ReportEvent.ReportSectionSaved.class),
+                        ReportEvent.ReportSectionSaved.TEXT)),
+                "Recorded in error."));
+
+    assertThat(
+            at.casework()
+                .reports()
+                .paper(at.who("manager"), at.decided().reference(), REVIEW)
+                .orElseThrow()
+                .toString())
+        .doesNotContain("A fall.", "Nothing was shared.");
+  }
+
+  @Test
+  void is_read_but_not_edited_by_members_and_hidden_from_the_referrer(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+    at.submit();
+
+    assertThat(refusal(at.save("nurse", "facts", "Mine.", 0)))
+        .containsExactly(Reason.Kind.AUTHORITY);
+    assertThat(at.casework().reports().view(at.who("officer"), at.decided().reference(), REVIEW))
+        .isEmpty();
+    assertThat(at.save("officer", "facts", "Mine.", 0)).isInstanceOf(Outcome.NotFound.class);
+    assertThat(
+            at.casework()
+                .cases()
+                .view(at.who("officer"), at.decided().reference())
+                .orElseThrow()
+                .history())
+        .noneMatch(entry -> entry.what() instanceof ReportEvent);
+  }
+
+  @Test
+  void rejects_an_unknown_section_and_text_that_is_too_long(TestStore db) {
+    ReportFixture at = ReportFixture.on(db);
+
+    assertThat(refusal(at.save("manager", "appendix", "Text.", 0)))
+        .containsExactly(Reason.Kind.INPUT);
+    assertThat(refusal(at.save("manager", "facts", "x".repeat(20_001), 0)))
+        .containsExactly(Reason.Kind.INPUT);
+  }
+}

@@ -1,0 +1,294 @@
+package org.candour.application.work.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.CaseRow;
+import org.candour.application.common.store.progress.ProgressRepository;
+import org.candour.application.common.store.progress.ReviewFilter;
+import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.work.worklist.CaseListFilter;
+import org.candour.domain.criteria.Value;
+import org.candour.engine.Northshire;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Home pages and the case list")
+class HomeServiceTest {
+  private static final CaseListFilter DECIDED =
+      new CaseListFilter("", new ReviewFilter("rapid", "", "review"));
+
+  private static HomeView home(PanelFixture at, String person) {
+    return at.casework().home().view(at.who(person)).orElseThrow();
+  }
+
+  private static List<String> outcomes(Casework casework, TenantUser user) {
+    return casework.lists().cases(user, "", 1).rows().stream()
+        .flatMap(row -> row.reviews().stream())
+        .map(line -> line.progress().outcome())
+        .toList();
+  }
+
+  /** Refers a case and asks the police and the health board for their returns. */
+  private static String asked(PanelFixture at) {
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "police",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    String reference =
+        PanelFixture.done(
+                at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+            .reference();
+    at.onCase("manager", reference, RequestedReturnsFixture.ASK);
+    at.onCase(
+        "manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police", "icb")));
+    return reference;
+  }
+
+  @Test
+  void the_role_follows_from_the_appointments(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+
+    assertThat(
+            Stream.of("manager", "director", "nurse", "officer")
+                .map(person -> home(at, person).caller().role()))
+        .containsExactly(
+            PrimaryRole.BUSINESS_UNIT,
+            PrimaryRole.CHAIR,
+            PrimaryRole.MEMBER,
+            PrimaryRole.AGENCY_CONTACT);
+  }
+
+  @Test
+  void the_manager_sees_the_stage_and_returns_of_a_live_review(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    String reference = asked(at);
+    at.onCase(
+        "officer",
+        reference,
+        new ProgressCommand.DoStep(
+            "review-1",
+            "returns",
+            Optional.of("police"),
+            Optional.of("return"),
+            Map.of("note", new Value.Text("Seen twice."))));
+
+    LiveReviews reviews = home(at, "manager").reviews();
+
+    assertThat(reviews.total()).isEqualTo(1);
+    ReviewProgressRow progress = reviews.rows().get(0).progress();
+    assertThat(progress.stage()).isEqualTo("Agency returns");
+    assertThat(List.of(progress.returnsReceived(), progress.returnsRequested()))
+        .containsExactly(1, 2);
+    assertThat(reviews.overdueReturns()).isZero();
+    assertThat(
+            home(new PanelFixture(db, at.now().plus(Duration.ofDays(40))), "manager")
+                .reviews()
+                .overdueReturns())
+        .isEqualTo(1);
+  }
+
+  @Test
+  void the_whole_page_is_one_transaction_that_reads_no_journal(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    asked(at);
+    HomeService home = at.casework().home();
+    home.viewWithAttention(at.who("manager"));
+
+    List<String> sent = StatementRecorder.during(() -> home.viewWithAttention(at.who("manager")));
+
+    // Each transaction begins by checking the version of the reference data.
+    assertThat(sent).filteredOn(sql -> sql.contains("max(version) from framework")).hasSize(1);
+    assertThat(sent).noneMatch(sql -> sql.contains("from personal_value")).hasSizeLessThan(28);
+  }
+
+  @Test
+  void only_the_most_urgent_of_many_reviews_are_listed(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    for (int i = 0; i < 12; i++) {
+      asked(at);
+    }
+
+    LiveReviews reviews = home(at, "manager").reviews();
+
+    assertThat(reviews.total()).isEqualTo(12);
+    assertThat(reviews.rows()).hasSize(10);
+  }
+
+  @Test
+  void a_task_without_a_due_date_is_listed_for_its_owner_until_it_is_done(TestStore db) {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
+    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    assertThat(asked.casework().home().view(ann).orElseThrow().tasks().undated())
+        .extracting(task -> task.row().step())
+        .contains("returns");
+
+    RequestedReturnsFixture.done(
+        asked.does(
+            "ann",
+            new AgencyCommand.NameAgencies("review-1", Set.of("police")),
+            CommandOptions.now()));
+
+    assertThat(asked.casework().lists().undatedTasks(ann, true))
+        .extracting(task -> task.row().step())
+        .doesNotContain("returns");
+  }
+
+  @Test
+  void a_full_reader_sees_and_filters_by_the_outcome(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    Casework casework = decided.at().casework();
+    asked(decided.at());
+
+    for (String person : List.of("manager", "nurse")) {
+      TenantUser user = decided.at().who(person);
+      assertThat(outcomes(casework, user)).contains("review");
+      assertThat(casework.lists().cases(user, DECIDED, 1).rows())
+          .extracting(ListRows.CaseRow::reference)
+          .containsExactly(decided.reference());
+    }
+  }
+
+  @Test
+  void an_asked_agency_learns_neither_stage_nor_outcome(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    Casework casework = decided.at().casework();
+    TenantUser officer = decided.at().who("officer");
+
+    assertThat(casework.lists().cases(officer, "", 1).rows())
+        .singleElement()
+        .satisfies(row -> assertThat(row.reviews()).isEmpty());
+    assertThat(casework.lists().cases(officer, DECIDED, 1).total()).isZero();
+  }
+
+  @Test
+  void a_member_learns_neither_until_they_have_declared(TestStore db) {
+    DecidedCase decided = DecidedCase.on(db);
+    Casework declaring =
+        new Casework(
+            db.store(),
+            new ReferenceDataCache(new StubPolicyTextService(Northshire.declaring())),
+            () -> decided.at().now());
+    TenantUser director = decided.at().who("director");
+    assertThat(outcomes(declaring, director)).isEmpty();
+    assertThat(declaring.lists().cases(director, DECIDED, 1).total()).isZero();
+    assertThat(declaring.home().view(director).orElseThrow().reviews().rows()).isEmpty();
+
+    PanelFixture.done(
+        declaring
+            .access()
+            .execute(
+                director,
+                decided.reference(),
+                new AccessCommand.Declare(director.person(), Set.of("no-conflict")),
+                CommandOptions.now()));
+
+    assertThat(outcomes(declaring, director)).containsExactly("review");
+    assertThat(declaring.home().view(director).orElseThrow().reviews().rows()).hasSize(1);
+  }
+
+  @Test
+  void a_conflict_of_interest_removes_the_review_from_the_home_page(TestStore db) {
+    RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
+    TenantUser ben = RequestedReturnsFixture.who(db, "ben");
+    RequestedReturnsFixture.done(
+        asked
+            .casework()
+            .access()
+            .execute(
+                RequestedReturnsFixture.who(db, "ann"),
+                asked.reference(),
+                new AccessCommand.DeclareConflict(ben.person(), "A neighbour."),
+                CommandOptions.now()));
+
+    HomeView home = asked.casework().home().view(ben).orElseThrow();
+
+    assertThat(home.reviews()).isEqualTo(LiveReviews.NONE);
+    assertThat(home.tasks().undated()).isEmpty();
+  }
+
+  @Test
+  void a_row_that_an_earlier_release_left_behind_is_not_shown_and_is_rebuilt(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    String reference = asked(at);
+    TenantUser manager = at.who("manager");
+    ReviewProgressRow stale =
+        new ReviewProgressRow(
+            "review-1",
+            "rapid",
+            ReviewProgressRow.Phase.INITIAL,
+            at.now(),
+            "Stale",
+            "stale",
+            "Stale",
+            0,
+            0,
+            Optional.empty(),
+            Optional.empty(),
+            "");
+    db.run(
+        tx -> {
+          CaseRow withOldTag =
+              TestStore.caseRow(
+                  tx.cases().byReference(db.here(), reference).orElseThrow().id(), reference);
+          tx.repository(ProgressRepository.class)
+              .replaceReviews(db.here(), withOldTag, List.of(stale));
+        });
+    assertThat(outcomes(at.casework(), manager)).containsExactly("");
+    assertThat(home(at, "manager").reviews().rows())
+        .extracting(row -> row.progress().stage())
+        .containsExactly("Agency returns");
+
+    assertThat(at.casework().partnerships().backfillCaseProjections(db.here())).isEqualTo(1);
+
+    assertThat(at.casework().partnerships().backfillCaseProjections(db.here())).isZero();
+    assertThat(
+            at.casework()
+                .lists()
+                .cases(
+                    manager,
+                    new CaseListFilter("open", new ReviewFilter("", "Agency returns", "")),
+                    1)
+                .total())
+        .isEqualTo(1);
+  }
+
+  @Test
+  void a_contact_goes_straight_to_a_request_only_if_it_is_their_only_one(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    TenantUser officer = at.who("officer");
+    assertThat(at.casework().home().soleRequest(officer)).isEmpty();
+
+    String first = asked(at);
+    assertThat(at.casework().home().soleRequest(officer)).contains(first);
+    assertThat(at.casework().home().soleRequest(at.who("inspector"))).isEmpty();
+
+    asked(at);
+    assertThat(at.casework().home().soleRequest(officer)).isEmpty();
+  }
+}

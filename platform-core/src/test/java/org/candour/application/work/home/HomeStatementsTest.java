@@ -1,0 +1,143 @@
+package org.candour.application.work.home;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.QueryRunner;
+import org.candour.application.common.store.UnconfirmedAttendanceRow;
+import org.candour.application.common.store.actions.ActionItem;
+import org.candour.application.common.store.actions.ActionRepository;
+import org.candour.application.common.store.actions.ActionRow;
+import org.candour.application.reviews.actions.AssignedActionQuery;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionStatus;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@OnDatabase
+@DisplayName("The statements of a home page")
+class HomeStatementsTest {
+  private static List<String> repeated(PanelFixture at, String person) {
+    HomeService home = at.casework().home();
+    home.viewWithAttention(at.who(person));
+    return StatementRecorder.during(() -> home.viewWithAttention(at.who(person)));
+  }
+
+  private static String toConfirm(PanelFixture at) {
+    String reference = DecidedCase.referred(at);
+    at.db()
+        .run(
+            tx -> {
+              String id = tx.cases().byReference(at.db().here(), reference).orElseThrow().id();
+              tx.confirmations()
+                  .replace(
+                      at.db().here(),
+                      id,
+                      List.of(
+                          new UnconfirmedAttendanceRow(
+                              id, new PersonId("nurse"), 1, at.now(), false)));
+            });
+    return reference;
+  }
+
+  private static void addActions(TestStore db, int overdue) {
+    String id = db.openCase(db.here());
+    LocalDate today = LondonTime.dayOf(TestStore.NOW);
+    List<ActionRow> rows = new ArrayList<>();
+    for (int i = 0; i < overdue; i++) {
+      rows.add(action(id, "late-" + i, "police", today.minusDays(1), ActionStatus.State::isOpen));
+    }
+    rows.add(action(id, "in-time", "police", today, ActionStatus.State::isOpen));
+    rows.add(action(id, "own", "council", today, ActionStatus.State::isOpen));
+    rows.add(action(id, "reported", "icb", today.minusDays(1), ActionStatus.State::waits));
+    db.run(tx -> tx.repository(ActionRepository.class).replace(db.here(), id, rows));
+  }
+
+  private static ActionRow action(
+      String caseId, String id, String agency, LocalDate due, Predicate<ActionStatus.State> state) {
+    return new ActionRow(
+        caseId,
+        id,
+        "rapid",
+        agency,
+        Optional.empty(),
+        due,
+        Stream.of(ActionStatus.State.values()).filter(state).findFirst().orElseThrow());
+  }
+
+  @Test
+  void are_at_most_20_for_the_business_unit(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    toConfirm(at);
+
+    List<String> sent = repeated(at, "manager");
+
+    assertThat(sent).hasSizeLessThanOrEqualTo(20);
+    assertThat(sent).filteredOn(sql -> sql.contains("from case_action")).hasSize(1);
+    assertThat(sent).filteredOn(sql -> sql.contains("from review_progress")).hasSize(2);
+    assertThat(sent).filteredOn(sql -> sql.contains("from draft ")).hasSize(1);
+  }
+
+  @Test
+  void are_at_most_22_for_a_member_however_many_records_they_have_to_confirm(TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    List<String> open = List.of(toConfirm(at), toConfirm(at));
+    List<String> forTwo = repeated(at, "nurse");
+
+    PanelFixture.done(
+        at.casework()
+            .access()
+            .execute(
+                at.who("manager"),
+                toConfirm(at),
+                new AccessCommand.DeclareConflict(new PersonId("nurse"), "A neighbour."),
+                CommandOptions.now()));
+
+    assertThat(repeated(at, "nurse")).hasSameSizeAs(forTwo).hasSizeLessThanOrEqualTo(22);
+    assertThat(at.casework().home().view(at.who("nurse")).orElseThrow().pending().records())
+        .extracting(ListRows.ToConfirm::reference)
+        .containsExactlyInAnyOrderElementsOf(open);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, ActionRepository.MOST})
+  void keep_the_managers_actions_apart_from_any_number_of_overdue_ones(int overdue, TestStore db) {
+    PanelFixture at = PanelFixture.appointed(db);
+    at.appoint("manager", "council", "agency", Optional.empty());
+    addActions(db, overdue);
+    QueryRunner queries = at.casework().home().queries();
+
+    List<List<ActionItem>> lists =
+        queries
+            .read(
+                at.who("manager"),
+                request -> {
+                  AssignedActionQuery actions = AssignedActionQuery.withOverdue(request);
+                  return List.of(actions.all(), actions.overdue());
+                })
+            .orElseThrow();
+
+    assertThat(lists.get(0))
+        .extracting(item -> item.row().action())
+        .containsExactly("own", "reported");
+    assertThat(lists.get(1))
+        .hasSize(overdue)
+        .allMatch(item -> item.row().action().startsWith("late-"));
+  }
+}

@@ -1,0 +1,210 @@
+package org.candour.application.work.reminders;
+
+import static org.candour.application.PanelFixture.done;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.candour.application.Casework;
+import org.candour.application.PanelFixture;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.common.command.AgencyCommand;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ProgressCommand;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.application.messaging.mail.RenderedMail;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.learning.LearningRules;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.ReminderSchedule;
+import org.candour.domain.pathway.ReminderSchedule.Reminder;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.pathway.StepMailSettings;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.Northshire;
+import org.candour.engine.RuleFixtures;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("Reminders follow the schedule in the policy")
+class ReminderScheduleTest {
+  private static final Owner NURSE = new Owner.HolderOf("nurse", "Designated Nurse");
+  private static final Owner CHIEF = new Owner.HolderOf("commissioner", "Chief Constable");
+
+  private static ReminderSchedule schedule(Reminder... reminders) {
+    return new ReminderSchedule(
+        Optional.of(RuleFixtures.rule("NS-R-01", "People are reminded.")), List.of(reminders));
+  }
+
+  private static Reminder reminder(int days, boolean ofThatAgency, Owner... who) {
+    return new Reminder(days, true, List.of(who), ofThatAgency);
+  }
+
+  /**
+   * Builds the fictional policy with this reminder schedule and a separate one for agency returns.
+   */
+  private static Framework policy(ReminderSchedule whole, Map<String, StepMailSettings> own) {
+    Framework framework = Northshire.FIRST;
+    ReviewType rapid = framework.reviews().get("rapid");
+    Map<String, ReviewType> reviews = new TreeMap<>(framework.reviews());
+    reviews.put(
+        rapid.id(),
+        new ReviewType(
+            rapid.id(),
+            rapid.name(),
+            rapid.concept(),
+            rapid.rule(),
+            rapid.onlyWhen(),
+            rapid.tests(),
+            rapid.referral(),
+            rapid.steps(),
+            rapid.prohibits(),
+            rapid.until(),
+            rapid.blind(),
+            rapid.otherwise(),
+            own,
+            Optional.empty(),
+            Optional.empty()));
+    return new Framework(
+        framework.partnership(),
+        framework.name(),
+        framework.version(),
+        framework.inForceFrom(),
+        framework.changes(),
+        framework.counting(),
+        framework.assumedCounting(),
+        framework.bankHolidays(),
+        framework.words(),
+        framework.agencies(),
+        framework.posts(),
+        framework.bodies(),
+        framework.facts(),
+        reviews,
+        framework.escalationPaths(),
+        framework.rules(),
+        framework.appointmentAsks(),
+        framework.duties(),
+        framework.occasions(),
+        framework.papers(),
+        framework.tags(),
+        framework.additionalRules(),
+        framework.ofCase(),
+        framework.access(),
+        framework.approving(),
+        whole,
+        framework.retention(),
+        LearningRules.DEFAULT);
+  }
+
+  /**
+   * Returns, by day, the recipients and content of reminders about the police return due on 27
+   * January.
+   */
+  private static Map<String, List<String>> remindersByDay(TestStore db, Framework framework) {
+    PanelFixture panel = PanelFixture.appointed(db);
+    panel.holds("commissioner", "police");
+    for (String person : List.of("officer", "nurse", "commissioner")) {
+      db.run(
+          tx ->
+              tx.appointments()
+                  .upsertPerson(
+                      db.here(),
+                      new PersonRow(
+                          new PersonId(person), person, Optional.of(person + "@example.org"))));
+    }
+    ReferenceDataCache cache = new ReferenceDataCache(new StubPolicyTextService(framework));
+    Casework first = new Casework(db.store(), cache, () -> TestStore.NOW);
+    String reference =
+        done(first
+                .cases()
+                .refer(
+                    panel.who("officer"),
+                    new ReferralCommand.Refer(
+                        "rapid",
+                        "police",
+                        Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+                        Map.of("summary", new Value.Text("Alex fell."))),
+                    CommandOptions.now()))
+            .reference();
+    for (CaseCommand command :
+        List.of(
+            new ProgressCommand.DoStep(
+                "review-1", "request", Optional.empty(), Optional.empty(), Map.of()),
+            new AgencyCommand.NameAgencies("review-1", Set.of("police")))) {
+      done(first.cases().execute(panel.who("manager"), reference, command, CommandOptions.now()));
+    }
+    Map<String, List<String>> all = new TreeMap<>();
+    for (int day = 19; day <= 40; day++) {
+      Instant nine = Instant.parse("2026-01-01T09:00:00Z").plus(Duration.ofDays(day - 1L));
+      new Casework(db.store(), cache, () -> nine).reminders().enqueue(db.here());
+      new Casework(db.store(), cache, () -> nine.plusSeconds(1800)).reminders().enqueue(db.here());
+      List<String> lines = sent(db, cache, nine.plusSeconds(3600));
+      if (!lines.isEmpty()) {
+        all.put(nine.toString().substring(0, 10), lines);
+      }
+    }
+    return all;
+  }
+
+  private static List<String> sent(TestStore db, ReferenceDataCache cache, Instant when) {
+    MailOutbox outbox = new MailOutbox(db.store(), cache, () -> when);
+    List<String> all = new java.util.ArrayList<>();
+    Optional<RenderedMail> next = outbox.next(db.here());
+    while (next.isPresent()) {
+      RenderedMail mail = next.get();
+      mail.items().stream()
+          .filter(
+              item ->
+                  item.subject()
+                      .matches(".*(your return|information request|Return what you hold).*"))
+          .forEach(item -> all.add(mail.person() + ": " + item.kind()));
+      outbox.markSent(mail);
+      next = outbox.next(db.here());
+    }
+    return all.stream().sorted().toList();
+  }
+
+  @Test
+  void the_owner_is_reminded_on_each_set_day_and_others_once_it_stays_overdue(TestStore db) {
+    ReminderSchedule whole =
+        schedule(
+            Reminder.before(5), Reminder.before(2), Reminder.after(1), reminder(5, false, NURSE));
+    assertEquals(
+        Map.of(
+            "2026-01-20", List.of("officer: SOON"),
+            "2026-01-23", List.of("officer: SOON"),
+            "2026-01-28", List.of("officer: LATE"),
+            "2026-02-03", List.of("nurse: UNDONE", "officer: LATE")),
+        remindersByDay(db, policy(whole, Map.of())));
+  }
+
+  @Test
+  void a_step_with_its_own_schedule_reminds_only_the_agency_that_owes_it(TestStore db) {
+    assertEquals(
+        Map.of(
+            "2026-01-26", List.of("officer: SOON"),
+            "2026-01-29", List.of("commissioner: UNDONE", "officer: LATE")),
+        remindersByDay(
+            db,
+            policy(
+                ReminderSchedule.defaults(),
+                Map.of(
+                    "returns",
+                    new StepMailSettings(
+                        Optional.of(schedule(Reminder.before(1), reminder(2, true, NURSE, CHIEF))),
+                        Optional.empty())))));
+  }
+}

@@ -1,0 +1,112 @@
+package org.candour.application.work.worklist;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.candour.application.DecidedCase;
+import org.candour.application.PanelFixture;
+import org.candour.application.RequestedReturnsFixture;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.DueRow;
+import org.candour.document.xlsx.SpreadsheetDownload;
+import org.candour.document.xlsx.WorkbookReadBack;
+import org.candour.persistence.BulkCaseInserter;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("A list as a spreadsheet")
+class ListExportTest {
+  private static final ListRows.WorkFilter ALL =
+      new ListRows.WorkFilter(false, ListRows.WorkFilter.Due.ALL);
+
+  private static List<List<String>> rows(SpreadsheetDownload file) throws IOException {
+    List<List<String>> rows = WorkbookReadBack.rows(file.content(), 0);
+    return rows.subList(1, rows.size());
+  }
+
+  private static List<String> column(SpreadsheetDownload file, int column) throws IOException {
+    return rows(file).stream().map(row -> row.get(column)).toList();
+  }
+
+  @Test
+  void has_every_case_once_the_newest_first_and_those_of_a_reference(TestStore db)
+      throws IOException {
+    RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
+    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    BulkCaseInserter.openCases(db, 0, 2_300);
+    List<String> references = column(at.casework().lists().casesFile(ann, "", List.of()), 0);
+    assertEquals(2_301, new HashSet<>(references).size());
+    assertEquals(2_301, references.size());
+    List<String> bulk =
+        references.stream().filter(reference -> reference.startsWith("B-")).toList();
+    assertEquals("B-2299", bulk.get(0));
+    assertEquals("B-0", bulk.get(2_299));
+    assertEquals(
+        List.of(at.reference()),
+        column(at.casework().lists().casesFile(ann, at.reference(), List.of()), 0));
+    assertEquals(
+        List.of("B-7", at.reference()),
+        column(
+            at.casework().lists().casesFile(ann, "", List.of("B-7", at.reference(), "nowhere")),
+            0));
+  }
+
+  @Test
+  void has_every_deadline_once_even_when_many_share_a_timestamp(TestStore db) throws IOException {
+    RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
+    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    List<DueRow> rows =
+        IntStream.range(0, 2_500)
+            .mapToObj(
+                i ->
+                    new DueRow(
+                        Optional.of("review-1"),
+                        "R-" + i,
+                        "x",
+                        "post:manager",
+                        0,
+                        "1@" + i,
+                        TestStore.NOW.plusSeconds(i < 400 ? i : 3_600),
+                        "open"))
+            .toList();
+    String id = db.openCase(db.here());
+    db.run(tx -> tx.dueDates().replace(db.here(), id, rows));
+    for (ListRows.WorkFilter wanted :
+        List.of(ALL, new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.WEEK))) {
+      Map<String, Long> rules =
+          rows(at.casework().lists().dueFile(ann, wanted)).stream()
+              .map(row -> row.get(row.size() - 1))
+              .filter(rule -> rule.startsWith("R-"))
+              .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+      assertEquals(2_500, rules.size(), wanted::toString);
+      assertTrue(rules.values().stream().allMatch(count -> count == 1));
+    }
+  }
+
+  @Test
+  void omits_cases_the_user_cannot_access(TestStore db) throws IOException {
+    PanelFixture at = PanelFixture.appointed(db);
+    String reference = DecidedCase.referred(at);
+    at.holds("head", "schools");
+    TenantUser head = at.who("head");
+    assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of())));
+    assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of(reference))));
+    assertFalse(rows(at.casework().lists().dueFile(head, ALL)).toString().contains(reference));
+    TenantUser manager = at.who("manager");
+    assertEquals(1, rows(at.casework().lists().casesFile(manager, "", List.of())).size());
+    assertTrue(rows(at.casework().lists().dueFile(manager, ALL)).toString().contains(reference));
+  }
+}

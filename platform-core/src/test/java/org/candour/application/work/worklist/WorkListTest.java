@@ -1,0 +1,332 @@
+package org.candour.application.work.worklist;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.StubPolicyTextService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AgendaCommand;
+import org.candour.application.common.command.AttendanceCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MeetingCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.ReferralCommand;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.ReferenceDataCache;
+import org.candour.application.common.store.AppointmentRow;
+import org.candour.application.common.store.AppointmentRowFixture;
+import org.candour.application.common.store.DueRow;
+import org.candour.application.common.store.PersonRow;
+import org.candour.application.meetings.MeetingView;
+import org.candour.domain.body.AttendanceClass;
+import org.candour.domain.body.MeetingMode;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.persistence.OnDatabase;
+import org.candour.persistence.StatementRecorder;
+import org.candour.persistence.TestStore;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@OnDatabase
+@DisplayName("The work list and the views of cases and meetings")
+class WorkListTest {
+  private static final PersonId MANAGER = new PersonId("manager");
+  private static final Instant NOW = TestStore.NOW;
+
+  private static Casework casework(TestStore db) {
+    return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> NOW);
+  }
+
+  /** The business manager, who works for the council. */
+  private static TenantUser manager(TestStore db) {
+    AppointmentRow post =
+        AppointmentRowFixture.of(
+            TestStore.id(),
+            MANAGER,
+            "council",
+            "post",
+            Optional.empty(),
+            Optional.of("manager"),
+            LocalDate.of(2026, 1, 1),
+            Optional.empty());
+    db.run(
+        tx -> {
+          tx.appointments().upsertPerson(db.here(), new PersonRow(MANAGER, "Sam Reed"));
+          tx.appointments().appoint(db.here(), post);
+        });
+    return new TenantUser(db.here(), MANAGER);
+  }
+
+  private static DueRow owed(String owes, int hours) {
+    Instant at = NOW.plus(Duration.ofHours(hours));
+    return new DueRow(Optional.of("review-1"), "NS-X", "x", owes, 0, "1@" + at, at, "open");
+  }
+
+  /**
+   * Creates 60 earlier deadlines owed by others, then 20 of the manager's post and 10 of the
+   * council.
+   */
+  private static void fill(TestStore db) {
+    List<DueRow> rows = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      rows.add(owed(i % 2 == 0 ? "agency:police" : "post:director", i));
+    }
+    for (int i = 60; i < 90; i++) {
+      rows.add(owed(i % 3 == 0 ? "agency:council" : "post:manager", i));
+    }
+    db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), rows));
+  }
+
+  @Test
+  void shows_a_full_page_of_what_is_mine_however_much_of_others_comes_before(TestStore db) {
+    TenantUser user = manager(db);
+    fill(db);
+    ListRows.Page<ListRows.WorkRow> first = casework(db).lists().work(user, true, 1).due();
+    ListRows.Page<ListRows.WorkRow> second = casework(db).lists().work(user, true, 2).due();
+    assertEquals(25, first.rows().size());
+    assertEquals(5, second.rows().size());
+    assertEquals(30, first.total());
+    assertEquals(2, first.pages());
+    assertTrue(first.rows().stream().allMatch(ListRows.WorkRow::mine));
+    assertEquals(90, casework(db).lists().work(user, false, 1).due().total());
+  }
+
+  @Test
+  void caps_the_count_if_an_api_client_asks_and_still_pages_to_the_last_row(TestStore db) {
+    TenantUser user = manager(db);
+    List<DueRow> rows = Collections.nCopies(1_110, owed("agency:police", -1));
+    db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), rows));
+    ListService lists = casework(db).lists();
+    ListRows.Work whole = lists.work(user, false, 1);
+    ListRows.Work capped = lists.workCapped(user, false, 1);
+    assertEquals(whole.due().rows(), capped.due().rows());
+    assertEquals(List.of(1_110L, 1_110L), List.of(whole.counts().overdue(), whole.due().total()));
+    assertEquals(List.of(1_001L, 1_000L), List.of(capped.counts().overdue(), capped.due().total()));
+    assertTrue(capped.due().more());
+    assertEquals(41, lists.workCapped(user, false, 40).due().pages());
+    assertEquals(lists.work(user, false, 45).due(), lists.workCapped(user, false, 45).due());
+  }
+
+  /** Private tasks fall before, among and after the other deadlines, over several pages. */
+  @Test
+  void merges_private_tasks_by_date_with_overdue_items_first(TestStore db) {
+    TenantUser user = manager(db);
+    fill(db);
+    String reference = refer(db, user);
+    LocalDate today = LocalDate.ofInstant(NOW, ZoneOffset.UTC);
+    for (int days : List.of(-1, 3, 30)) {
+      String id = "task" + days;
+      assertTrue(
+          casework(db)
+              .notes()
+              .save(user, reference, id, "Ring.", Optional.of(today.plusDays(days)), false)
+              .isPresent());
+    }
+    ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
+    List<ListRows.WorkRow> all = new ArrayList<>();
+    ListRows.Page<ListRows.WorkRow> page;
+    do {
+      page = casework(db).lists().work(user, workFilter, all.size() / 25 + 1).due();
+      all.addAll(page.rows());
+    } while (page.rows().size() == 25);
+    assertEquals(page.total(), all.size());
+    assertEquals(3, all.stream().filter(row -> row.stepName().equals("Ring.")).count());
+    assertEquals("Ring.", all.get(0).stepName());
+    assertTrue(all.get(0).overdue());
+    List<Instant> days = all.stream().map(ListRows.WorkRow::dueBefore).toList();
+    assertEquals(days.stream().sorted().toList(), days);
+    assertEquals(1, casework(db).lists().work(user, workFilter, 1).counts().overdue());
+  }
+
+  @Test
+  void takes_as_many_statements_for_its_last_page_as_for_its_first(TestStore db) {
+    TenantUser user = manager(db);
+    fill(db);
+    Casework casework = casework(db);
+    casework.lists().work(user, false, 1);
+    int first = StatementRecorder.during(() -> casework.lists().work(user, false, 1)).size();
+    int last = StatementRecorder.during(() -> casework.lists().work(user, false, 4)).size();
+    assertEquals(first, last);
+  }
+
+  private static String refer(TestStore db, TenantUser user) {
+    ReferralCommand.Refer referral =
+        new ReferralCommand.Refer(
+            "rapid",
+            "council",
+            Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
+            Map.of("summary", new Value.Text("A fall.")));
+    return done(casework(db).cases().refer(user, referral, CommandOptions.now())).reference();
+  }
+
+  private static MeetingView call(TestStore db, TenantUser user, int hours) {
+    AtInstant starts = new AtInstant(NOW.plus(Duration.ofHours(hours)));
+    return done(
+        casework(db)
+            .meetings()
+            .call(user, "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
+  }
+
+  private static MeetingView list(TestStore db, TenantUser user, MeetingView at, String reference) {
+    CaseView view = casework(db).cases().view(user, reference).orElseThrow();
+    String step =
+        view.assessment().reviews().get(0).steps().stream()
+            .filter(s -> s.step().owner().code().equals("body:panel"))
+            .findFirst()
+            .orElseThrow()
+            .step()
+            .id();
+    return done(
+        casework(db)
+            .meetings()
+            .execute(
+                user,
+                "panel",
+                at.status().meeting(),
+                new AgendaCommand.ListItem(reference, "review-1", step),
+                CommandOptions.now()));
+  }
+
+  private static <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T> done) {
+      return done.result();
+    }
+    throw new AssertionError(outcome);
+  }
+
+  @Test
+  void query_once_for_the_meetings_of_a_case(TestStore db) {
+    TenantUser user = manager(db);
+    String reference = refer(db, user);
+    list(db, user, call(db, user, 7 * 24), reference);
+    int statementsForOne = ofCase(db, user, reference, 1);
+    list(db, user, call(db, user, 8 * 24), reference);
+    list(db, user, call(db, user, 9 * 24), reference);
+    assertEquals(statementsForOne, ofCase(db, user, reference, 3));
+  }
+
+  private static int ofCase(TestStore db, TenantUser user, String reference, int meetings) {
+    return StatementRecorder.during(
+            () ->
+                assertEquals(
+                    meetings,
+                    casework(db).cases().view(user, reference).orElseThrow().meetings().size()))
+        .size();
+  }
+
+  @Test
+  void query_once_for_the_cases_of_a_meeting_and_read_and_log_each_journal(TestStore db) {
+    TenantUser user = manager(db);
+    MeetingView meeting = call(db, user, 7 * 24);
+    list(db, user, meeting, refer(db, user));
+    int statementsForOne = ofMeeting(db, user, meeting, 1);
+    list(db, user, meeting, refer(db, user));
+    list(db, user, meeting, refer(db, user));
+    int journalValuesAndThatItWasRead = 3;
+    assertEquals(
+        statementsForOne + 2 * journalValuesAndThatItWasRead, ofMeeting(db, user, meeting, 3));
+  }
+
+  private static int ofMeeting(TestStore db, TenantUser user, MeetingView meeting, int cases) {
+    String id = meeting.status().meeting();
+    return StatementRecorder.during(
+            () -> {
+              MeetingView view = casework(db).meetings().view(user, "panel", id).orElseThrow();
+              assertEquals(cases, view.cases().size());
+              assertTrue(view.cases().values().stream().noneMatch(c -> c.reference().isEmpty()));
+            })
+        .size();
+  }
+
+  @Test
+  void keep_an_attendee_present_when_a_change_of_attendance_is_refused(TestStore db) {
+    TenantUser user = manager(db);
+    MeetingView meeting = call(db, user, 0);
+    AttendanceCommand.Arrive asGuest =
+        new AttendanceCommand.Arrive(
+            MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.IN_ROOM, Optional.empty());
+    AttendanceCommand.Arrive asMember =
+        new AttendanceCommand.Arrive(
+            MANAGER, AttendanceClass.MEMBER, MeetingMode.IN_ROOM, Optional.empty());
+    AttendanceCommand.Arrive online =
+        new AttendanceCommand.Arrive(
+            MANAGER, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE, Optional.empty());
+    String id = meeting.status().meeting();
+    Casework casework = casework(db);
+    done(casework.meetings().execute(user, "panel", id, asGuest, CommandOptions.now()));
+    Outcome<MeetingView> refused =
+        casework
+            .meetings()
+            .execute(
+                user,
+                "panel",
+                id,
+                new AttendanceCommand.AttendOtherwise(asMember),
+                CommandOptions.now());
+    assertInstanceOf(Outcome.Refused.class, refused);
+    assertEquals(
+        1, casework.meetings().view(user, "panel", id).orElseThrow().status().present().size());
+    MeetingView after =
+        done(
+            casework
+                .meetings()
+                .execute(
+                    user,
+                    "panel",
+                    id,
+                    new AttendanceCommand.AttendOtherwise(online),
+                    CommandOptions.now()));
+    assertEquals(
+        List.of(MeetingMode.REMOTE), after.status().present().stream().map(a -> a.mode()).toList());
+  }
+
+  @Test
+  void refuse_people_whom_the_partnership_does_not_know(TestStore db) {
+    TenantUser user = manager(db);
+    String reference = refer(db, user);
+    MeetingView meeting = list(db, user, call(db, user, 7 * 24), reference);
+    PersonId nobody = new PersonId("A B <b>é");
+    String item = meeting.status().items().get(0).item();
+    for (MeetingCommand command :
+        List.of(
+            new AttendanceCommand.Arrive(
+                nobody, AttendanceClass.INVITEE, MeetingMode.IN_ROOM, Optional.empty()),
+            new AgendaCommand.DeclareInterest(item, nobody))) {
+      Outcome<MeetingView> outcome =
+          casework(db)
+              .meetings()
+              .execute(user, "panel", meeting.status().meeting(), command, CommandOptions.now());
+      Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
+      assertEquals(Optional.of("person"), refused.reasons().get(0).field());
+    }
+  }
+
+  @Test
+  void never_show_a_target_as_overdue(TestStore db) {
+    TenantUser user = manager(db);
+    Instant past = NOW.minus(Duration.ofHours(30));
+    DueRow aim =
+        new DueRow(Optional.of("review-1"), "NS-X", "x", "post:a", 0, "1@a", past, "target");
+    DueRow limit =
+        new DueRow(Optional.of("review-1"), "NS-Y", "y", "post:a", 0, "1@b", past, "open");
+    db.run(tx -> tx.dueDates().replace(db.here(), db.openCase(db.here()), List.of(aim, limit)));
+    ListRows.Work work = casework(db).lists().work(user, false, 1);
+    assertEquals(2, work.due().rows().size());
+    assertEquals(1, work.due().rows().stream().filter(ListRows.WorkRow::overdue).count());
+    assertEquals(1, work.counts().overdue());
+  }
+}

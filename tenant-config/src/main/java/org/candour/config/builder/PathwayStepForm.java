@@ -1,0 +1,316 @@
+package org.candour.config.builder;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.config.builder.Input.Widget;
+import org.candour.config.form.EditablePolicy;
+import org.candour.config.form.PolicyFormOption;
+import org.candour.domain.rule.Sentence;
+
+/** Adds or changes a step: its name, owner, place in the pathway, deadline and options. */
+public final class PathwayStepForm extends BuilderForm {
+  /** The field for what the step waits for. */
+  public static final String AFTER = "after";
+
+  /** The field for the steps that will wait for a new step. */
+  public static final String BEFORE = "before";
+
+  private static final String TASK = "duty";
+  private static final String DECISION = "decision";
+  private static final String APPROVAL = "endorsement";
+  private static final String WHO = "who";
+  private static final String NEW_WHO = "who-new";
+
+  private final String stepsPath;
+  private final String id;
+  private final Node step;
+  private final StepOrder order;
+  private final SourceInputs source;
+  private final DeadlineInputs deadline;
+  private final OptionInputs decisionOptions;
+
+  PathwayStepForm(EditablePolicy policy, String stepsPath, String id) {
+    super(policy);
+    this.stepsPath = stepsPath;
+    this.id = id;
+    this.step = root.at(stepsPath).get(id);
+    this.order = new StepOrder(root.at(stepsPath));
+    this.source = new SourceInputs(policy);
+    this.deadline = new DeadlineInputs(policy, root, stepsPath, id);
+    this.decisionOptions =
+        new OptionInputs(step.get("options"), order.stepsExcept(id), stepsPath + "." + id);
+  }
+
+  @Override
+  public String title() {
+    return id.isEmpty() ? "Add a step" : order.name(id);
+  }
+
+  private boolean inReview() {
+    return stepsPath.startsWith("reviews.");
+  }
+
+  private String currentKind() {
+    return Stream.of(DECISION, APPROVAL).filter(step::has).findFirst().orElse(TASK);
+  }
+
+  private String kind(Entries entries) {
+    return id.isEmpty() && inReview() && !entries.text("kind").isEmpty()
+        ? entries.text("kind")
+        : currentKind();
+  }
+
+  private List<PolicyFormOption> owners() {
+    return inReview()
+        ? options(
+            stepsPath, "posts", "bodies", "each", "chairs", "agencies", "tags", "outside", "every")
+        : options(stepsPath, "posts", "bodies", "chairs", "agencies", "tags", "outside", "every");
+  }
+
+  @Override
+  void fill(FormValues values) {
+    values.put("kind", currentKind());
+    values.put("name", id.isEmpty() ? "" : order.name(id));
+    values.put("formal-name", step.has("task") ? step.text(currentKind()) : "");
+    values.put(WHO, step.text(WHO));
+    values.put("who-type", "posts");
+    values.putAll(AFTER, StepOrder.links(step, StepOrder.AFTER));
+    values.putAll("tells", step.texts("tells"));
+    values.put(
+        "escalation",
+        step.has("if they disagree") ? step.text("if they disagree") : PanelForm.NOT_SET);
+    values.put("on", step.text("on"));
+    values.put("silence", step.has("silence means") ? step.text("silence means") : "waits");
+    deadline.fill(values);
+    decisionOptions.fill(values);
+  }
+
+  @Override
+  List<InputGroup> groups(Entries entries) {
+    List<InputGroup> groups = new ArrayList<>();
+    groups.add(InputGroup.of("about", "Name and responsibility", about()));
+    groups.add(InputGroup.of("order", "Order", orderInputs()));
+    groups.add(InputGroup.of("deadline", "Deadline", deadline.inputs(owners())));
+    if (offers(DECISION)) {
+      groups.add(
+          decisionOptions.group(
+              entries,
+              Input.select(
+                  "escalation",
+                  "Where does a disagreement go?",
+                  options(stepsPath, "not set", "ladders"))));
+    }
+    if (offers(APPROVAL)) {
+      groups.add(InputGroup.of("approval", "Approval", approvalInputs()));
+    }
+    if (offers(TASK)) {
+      List<PolicyFormOption> recipients =
+          options(
+              stepsPath,
+              "referrer",
+              "each",
+              "posts",
+              "bodies",
+              "chairs",
+              "agencies",
+              "tags",
+              "outside");
+      groups.add(
+          InputGroup.of(
+              "notice",
+              "Notifications",
+              List.of(
+                  Input.of(
+                      Widget.BOXES,
+                      "tells",
+                      "Who does this task notify? (optional)",
+                      recipients))));
+    }
+    groups.add(source.group(id.isEmpty() ? "refuse" : ""));
+    return groups;
+  }
+
+  private boolean offers(String kind) {
+    return (id.isEmpty() && inReview()) || currentKind().equals(kind);
+  }
+
+  private List<Input> about() {
+    List<Input> inputs = new ArrayList<>();
+    inputs.add(
+        Input.text("name", "Name of the step").withHint("For example, Send the meeting pack"));
+    if (step.has("task")) {
+      inputs.add(Input.text("formal-name", "Name in rules and explanations"));
+    }
+    if (id.isEmpty() && inReview()) {
+      inputs.add(
+          Input.of(
+              Widget.RADIOS,
+              "kind",
+              "Type of step",
+              Input.optionsOf(
+                  TASK, "A task, notice or agency return",
+                  DECISION, "A decision between options",
+                  APPROVAL, "Approval of an earlier decision")));
+    }
+    inputs.add(
+        Input.select(
+            WHO,
+            "Who is responsible?",
+            Input.withFirst(NEW_WHO, "Someone who is not listed", owners())));
+    inputs.add(Input.text(NEW_WHO, "Name of the role, panel or organisation"));
+    inputs.add(Input.select("who-type", "What is it?", PartyChoices.TYPES));
+    return inputs;
+  }
+
+  private List<Input> orderInputs() {
+    List<Input> inputs = new ArrayList<>();
+    inputs.add(
+        Input.of(Widget.BOXES, AFTER, "Which steps must be completed first?", order.linksFor(id))
+            .withHint(
+                step.has(StepOrder.AFTER_ONE_OF)
+                    ? "It also waits for one of several steps, which you can change under “All settings”."
+                    : "If you select none, it starts as soon as the case is referred."));
+    if (id.isEmpty() && !order.steps().keys().isEmpty()) {
+      inputs.add(
+          Input.of(
+                  Widget.BOXES,
+                  BEFORE,
+                  "Which steps must wait for this one?",
+                  order.stepsExcept(id))
+              .withHint("Clear a step to run the two in parallel."));
+    }
+    return inputs;
+  }
+
+  private List<Input> approvalInputs() {
+    List<PolicyFormOption> decisions =
+        order.stepsExcept(id).stream()
+            .filter(other -> order.steps().get(other.value()).has(DECISION))
+            .toList();
+    return List.of(
+        Input.select("on", "Which decision is approved or sent back?", decisions),
+        Input.select(
+            "silence",
+            "What happens if there is no response by the deadline?",
+            Input.optionsOf(
+                "waits",
+                "The review waits",
+                "agrees",
+                "It counts as approval",
+                "refuses",
+                "The decision is sent back",
+                PanelForm.NOT_SET,
+                "Not set")));
+  }
+
+  @Override
+  String apply(Entries entries, PolicyDocument document) {
+    String kind = kind(entries);
+    String name =
+        entries.name(
+            "name",
+            "Enter the name of the step",
+            order.stepsExcept(id).stream().map(PolicyFormOption::label).toList());
+    String stepId = id.isEmpty() ? document.add(stepsPath, name, Node.empty()) : id;
+    Node changed = document.open(stepsPath).open(stepId);
+    if (entries.changed("name")) {
+      changed.set(step.has("task") ? "task" : kind, name);
+    }
+    if (step.has("task") && entries.changed("formal-name")) {
+      changed.set(
+          kind,
+          entries.name("formal-name", "Enter the name used in rules and explanations", List.of()));
+    }
+    changed.set(WHO, owner(entries, document));
+    applyOrder(entries, document, stepId);
+    if (id.isEmpty()) {
+      source.defineMainRule(entries, document, changed, sentence(entries), "refuse");
+    } else {
+      PolicyDocument.reword(changed, sentence(entries.initial()), sentence(entries));
+    }
+    switch (kind) {
+      case DECISION -> {
+        decisionOptions.apply(entries, changed.open("options"));
+        changed.set(
+            "if they disagree", entries.required("escalation", "Select where a disagreement goes"));
+      }
+      case APPROVAL -> applyApproval(entries, changed);
+      default -> applyTask(entries, changed);
+    }
+    deadline.apply(entries, document, changed);
+    if (entries.changed(AFTER, BEFORE, "on")
+        && new StepOrder(document.open(stepsPath)).isInCycle(stepId)) {
+      entries.reject(
+          AFTER,
+          "These steps would wait for each other, so none could start. To repeat a step, give a decision an option that goes back to it");
+    }
+    return stepsPath + "." + stepId;
+  }
+
+  private String sentence(Entries entries) {
+    String who =
+        entries.is(WHO, NEW_WHO) ? entries.text(NEW_WHO) : label(owners(), entries.text(WHO));
+    return "Responsibility for “" + entries.text("name") + "”: " + Sentence.withFullStop(who);
+  }
+
+  private String owner(Entries entries, PolicyDocument document) {
+    return entries.is(WHO, NEW_WHO)
+        ? PartyChoices.add(
+            entries, document, source, NEW_WHO, entries.required("who-type", "Select what it is"))
+        : entries.required(WHO, "Select who is responsible");
+  }
+
+  private void applyOrder(Entries entries, PolicyDocument document, String stepId) {
+    StepOrder changed = new StepOrder(document.open(stepsPath));
+    Node own = changed.steps().get(stepId);
+    if (entries.changed(AFTER)) {
+      StepOrder.setLinks(own, StepOrder.AFTER, entries.all(AFTER));
+    }
+    if (id.isEmpty()) {
+      List<String> later =
+          order.steps().keys().stream().filter(entries.all(BEFORE)::contains).toList();
+      later.forEach(other -> changed.insertBefore(other, stepId));
+      later.stream()
+          .findFirst()
+          .ifPresent(
+              first -> document.placeAbove(stepsPath + "." + stepId, stepsPath + "." + first));
+      boolean laterStays =
+          later.stream().anyMatch(other -> order.steps().get(other).has("even when closed"));
+      if (!kind(entries).equals(APPROVAL)
+          && (order.followsClosure(entries.all(AFTER)) || laterStays)) {
+        own.set("even when closed", "yes");
+      }
+    }
+  }
+
+  private void applyTask(Entries entries, Node changed) {
+    if (entries.changed("tells")) {
+      changed.set("tells", entries.all("tells"));
+      if (!changed.has("tells")) {
+        changed.remove(List.of("notice says"));
+      }
+    }
+    if (id.isEmpty() && entries.text(WHO).matches("(each|every) .*")) {
+      changed
+          .open("answers")
+          .set("given", "Information provided")
+          .set("nothing-held", "No information held");
+    }
+  }
+
+  private void applyApproval(Entries entries, Node changed) {
+    String decision = entries.required("on", "Select the decision that is approved");
+    changed.set("on", decision);
+    changed.set(
+        "silence means",
+        entries.required("silence", "Select what happens if there is no response"));
+    if (id.isEmpty()) {
+      List<String> others = new ArrayList<>(entries.all(AFTER));
+      others.remove(decision);
+      StepOrder.setLinks(changed, StepOrder.AFTER, others);
+      changed.open("outcomes").open("approved").set("name", "Approved").set("then", "goes on");
+      changed.open("outcomes").open("sent-back").set("name", "Sent back").set("then", "goes back");
+    }
+  }
+}

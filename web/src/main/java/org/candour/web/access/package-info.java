@@ -1,8 +1,0 @@
-/**
- * Pages for access to a case: requests, responses and declarations. Depends on the shared web, form
- * and case page code and on the application layer.
- */
-@NullMarked
-package org.candour.web.access;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The operator's pages, and the page on which an invited user joins a partnership. Depends on the
- * shared web and form helpers and on the tenant administration services.
- */
-@NullMarked
-package org.candour.web.admin;
-
-import org.jspecify.annotations.NullMarked;

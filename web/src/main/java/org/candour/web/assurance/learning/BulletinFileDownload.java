@@ -1,0 +1,35 @@
+package org.candour.web.assurance.learning;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.assurance.learning.BulletinFiles;
+import org.candour.http.DownloadResponses;
+import org.candour.web.common.PageCallerResolver;
+
+/** Sends a file of a bulletin. */
+@Path("p/{partnership}/learning/shared/{learningItem}/files/{number}")
+@RequestScoped
+public class BulletinFileDownload {
+  @Inject BulletinFiles files;
+
+  @GET
+  public Response download(
+      @PathParam("partnership") String partnership,
+      @PathParam("learningItem") String id,
+      @PathParam("number") String number,
+      @Context SecurityContext security) {
+    BulletinFiles.Download found =
+        files
+            .find(PageCallerResolver.tenantUser(partnership, security), id, number)
+            .orElseThrow(NotFoundException::new);
+    return DownloadResponses.published(
+        found.title(), found.file(), out -> files.writeTo(found, out));
+  }
+}

@@ -1,0 +1,49 @@
+package org.candour.web.assurance.learning;
+
+import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+
+/** View model of a bulletin or learning event in a list. */
+public record SharedLearningLine(
+    String title, String href, String about, String status, String colour) {
+  static SharedLearningLine of(SharedLearning item) {
+    boolean awaited = item.agencies().stream().anyMatch(SharedLearning.AgencyStatus::awaited);
+    String status =
+        item.isAt(SharedLearning.Stage.CANCELLED)
+            ? "Cancelled"
+            : item.reference().isPresent()
+                ? progress(item)
+                : item.agencies().isEmpty() ? "" : awaited ? "To do" : "Completed";
+    return new SharedLearningLine(
+        item.title(),
+        LearningUrls.shared(item.caller(), item.id()),
+        about(item) + item.reference().map(". From "::concat).orElse(""),
+        status,
+        item.isAt(SharedLearning.Stage.CANCELLED) ? "grey" : awaited ? "blue" : "green");
+  }
+
+  static String about(SharedLearning item) {
+    return item.event()
+        .map(event -> "Learning event, " + event.startsAt().words())
+        .orElse("Learning bulletin, " + LondonTime.format(item.day()));
+  }
+
+  /** Returns how many agencies have answered, such as "5 of 8 briefed". */
+  static String progress(SharedLearning item) {
+    return item.agencies().stream().filter(agency -> !agency.awaited()).count()
+        + " of "
+        + item.agencies().size()
+        + (item.isAt(SharedLearning.Stage.PLANNED) ? " replied" : " briefed");
+  }
+
+  /** Returns the task for an agency that has yet to answer. */
+  public static Link task(SharedLearning item) {
+    return Link.to(
+        (item.isAt(SharedLearning.Stage.PLANNED)
+                ? "Name who will attend the learning event: "
+                : "Confirm that you have briefed your staff: ")
+            + item.title(),
+        LearningUrls.shared(item.caller(), item.id()));
+  }
+}

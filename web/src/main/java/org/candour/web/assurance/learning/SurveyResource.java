@@ -1,0 +1,62 @@
+package org.candour.web.assurance.learning;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.MediaType;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import org.candour.application.Casework;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.PublicPage;
+import org.candour.web.common.TemplateRenderer;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.savedforms.FormBodyFilter;
+
+/**
+ * Serves a course survey to the holder of its link. It sets no cookie and needs no CSRF token,
+ * because the secret in the link is its only authority.
+ */
+@Path("survey/{opened}/{secret}")
+@RequestScoped
+@PublicPage
+public class SurveyResource {
+  @Inject Casework casework;
+  @Inject TemplateRenderer templates;
+
+  @PathParam("opened")
+  String partnership = "";
+
+  @PathParam("secret")
+  String secret = "";
+
+  @GET
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response show() {
+    return respond(SurveyPage.of(casework.surveys().open(partnership, secret), FormData.empty()));
+  }
+
+  @POST
+  @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+  @RateLimited(RateLimit.SIGN_IN)
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response reply(MultivaluedMap<String, String> fields) {
+    FormData form = new FormData(fields);
+    return respond(
+        SurveyPage.of(
+            casework.surveys().reply(partnership, secret, SurveyPage.answers(form)), form));
+  }
+
+  private Response respond(SurveyPage page) {
+    return Response.status(page.status())
+        .type("text/html;charset=UTF-8")
+        .entity(page.render(templates))
+        .build();
+  }
+}

@@ -1,0 +1,141 @@
+package org.candour.web.assurance.scrutiny;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.time.LocalDate;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
+import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.application.reporting.comparison.Years;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
+import org.candour.web.reporting.comparison.ComparisonPage;
+import org.candour.web.reporting.comparison.PartnershipComparisonPage;
+import org.candour.web.reporting.comparison.ReportingPeriodChoice;
+import org.jspecify.annotations.Nullable;
+
+/** The pages that cover all of a scrutineer's partnerships. Anyone else gets 404. */
+@Path("scrutiny")
+@Controller
+@RequestScoped
+public class ComparisonController {
+
+  @Inject Casework casework;
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject PageResponses pages;
+  @Inject PageClock clock;
+
+  @GET
+  @RateLimited(RateLimit.COMPARISON)
+  public Response compare(
+      @QueryParam("received") @DefaultValue("") String received,
+      @QueryParam("years") @DefaultValue("") String years,
+      @QueryParam("type") @DefaultValue("") String type,
+      @Context SecurityContext security) {
+    PersonId person = PageCallerResolver.person(security);
+    Years period = Years.parse(received, years, today()).orElse(Years.standard(today()));
+    return pages.show(
+        "scrutiny/comparison.vm",
+        WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare partnerships"),
+        ComparisonPage.of(
+            casework
+                .comparisons()
+                .compare(person, period, type)
+                .orElseThrow(NotFoundException::new),
+            scrutiny.scrutineer(person)));
+  }
+
+  /** Compares the warning signs in live cases. */
+  @GET
+  @Path("concerns")
+  @RateLimited(RateLimit.COMPARISON)
+  public Response concerns(
+      @QueryParam("received") @DefaultValue("") String received,
+      @Context SecurityContext security) {
+    PersonId person = PageCallerResolver.person(security);
+    if (!scrutiny.scrutineer(person)) {
+      throw new NotFoundException();
+    }
+    ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today());
+    return pages.show(
+        "scrutiny/compare.vm",
+        WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare stages and concerns"),
+        PartnershipComparisonPage.of(
+            scrutiny.compareExactly(person, period.period()),
+            period,
+            period.links("/scrutiny/concerns", today())));
+  }
+
+  @GET
+  @Path("home")
+  public Response home(@Context SecurityContext security) {
+    List<ScrutinyWorkspace> workspaces = workspaces(security);
+    Comparison comparison =
+        casework
+            .comparisons()
+            .compare(PageCallerResolver.person(security), Years.standard(today()), "")
+            .orElseThrow(NotFoundException::new);
+    ScrutinyHomePage page =
+        ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison, false), today());
+    return pages.show(
+        "scrutiny/home.vm", WorkspaceUrls.page(WorkspaceUrls.HOME, page.heading()), page);
+  }
+
+  @GET
+  @Path("audits")
+  public Response audits(@Context SecurityContext security) {
+    return pages.show(
+        "scrutiny/audits.vm",
+        WorkspaceUrls.page(WorkspaceUrls.AUDITS, "Audits"),
+        ScrutinyAuditListPage.of(workspaces(security), List.of(), today(), List.of()));
+  }
+
+  @GET
+  @Path("recommendations")
+  public Response recommendations(@Context SecurityContext security) {
+    return pages.show(
+        "scrutiny/recommendations.vm",
+        WorkspaceUrls.page(WorkspaceUrls.RECOMMENDATIONS, "Recommendations"),
+        ScrutinyAuditListPage.of(workspaces(security), List.of(), today(), List.of()));
+  }
+
+  @GET
+  @Path("diary")
+  public Response diary(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    return pages.show(
+        "scrutiny/diary.vm",
+        WorkspaceUrls.page(WorkspaceUrls.DIARY, "Diary").withBanner(FlashMessage.textFor(done)),
+        DiaryPage.of(workspaces(security), today()));
+  }
+
+  private List<ScrutinyWorkspace> workspaces(SecurityContext security) {
+    List<ScrutinyWorkspace> workspaces =
+        casework.scrutinyAudits().workspaces(PageCallerResolver.person(security));
+    if (workspaces.isEmpty()) {
+      throw new NotFoundException();
+    }
+    return workspaces;
+  }
+
+  private LocalDate today() {
+    return LondonTime.dayOf(clock.instant());
+  }
+}

@@ -1,0 +1,111 @@
+package org.candour.web.assurance.scrutiny;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.SampleView;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Audit samples of a partnership's cases. The scrutineer draws them, the business unit can view
+ * them, and other users get 404.
+ */
+@Path("p/{partnership}/scrutiny/samples")
+@Controller
+@RequestScoped
+public class SamplesController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock clock;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response list(@Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return show(200, form(caller, FormData.empty(), true), List.of());
+  }
+
+  @POST
+  @RateLimited(RateLimit.COMPARISON)
+  public Response draw(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    SampleForm form = form(caller, formData, false);
+    if (!form.errors().isEmpty()) {
+      return show(422, form, form.errors());
+    }
+    return OutcomePage.of(
+        casework
+            .scrutiny()
+            .draw(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        drawn ->
+            PageResponses.redirectTo(
+                ScrutinyUrls.sample(caller, drawn.row().place()), FlashMessage.DRAWN),
+        (status, reasons) -> show(status, form, reasons.stream().map(form::errors).toList()));
+  }
+
+  /** Shows one sample and the result of redrawing it. */
+  @GET
+  @Path("{place: \\d{1,9}}")
+  @RateLimited(RateLimit.COMPARISON)
+  public Response showSample(
+      @PathParam("place") long place,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    SampleView view =
+        casework.scrutiny().sample(caller.who(), place).orElseThrow(NotFoundException::new);
+    SamplePage page = SamplePage.of(view, caller);
+    return pages.show(
+        "scrutiny/sample.vm",
+        ScrutinyUrls.page(caller, page.title())
+            .withBreadcrumbs(
+                Link.to("Scrutiny", ScrutinyUrls.reviews(caller)),
+                Link.to("Audit samples", ScrutinyUrls.samples(caller)))
+            .withBanner(FlashMessage.textFor(done)),
+        page);
+  }
+
+  private SampleForm form(Caller caller, FormData formData, boolean begun) {
+    return new SampleForm(caller, formData, LondonTime.dayOf(clock.instant()), begun);
+  }
+
+  private Response show(int status, SampleForm form, List<FieldError> wrong) {
+    Caller caller = form.caller();
+    List<SampleView.Row> rows =
+        casework.scrutiny().samples(caller.who()).orElseThrow(NotFoundException::new);
+    return pages.show(
+        status,
+        "scrutiny/samples.vm",
+        ScrutinyUrls.page(caller, "Audit samples").failing(!wrong.isEmpty()),
+        SamplesPage.of(rows, form, wrong));
+  }
+}

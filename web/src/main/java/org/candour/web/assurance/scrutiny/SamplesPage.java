@@ -1,0 +1,105 @@
+package org.candour.web.assurance.scrutiny;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.candour.application.assurance.scrutiny.SampleView;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.scrutiny.SampleDraw;
+import org.candour.web.common.Link;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.Question.Parts;
+import org.candour.web.common.form.Question.Pick;
+import org.candour.web.reporting.comparison.PartnershipComparisonPage;
+
+/**
+ * View model of the samples drawn so far, with the form for drawing one.
+ *
+ * @param canChoose whether the user may draw one
+ * @param maxSize the maximum sample size
+ * @param withheld a note that some figures are hidden from the user; empty if none are
+ */
+public record SamplesPage(
+    List<Link> tabs,
+    boolean canChoose,
+    String action,
+    Parts from,
+    Parts to,
+    List<Pick> kinds,
+    String size,
+    int maxSize,
+    String seed,
+    String key,
+    ErrorSummary errors,
+    String withheld,
+    List<Row> rows) {
+  static final String NOT_SHOWN = "Not available to you";
+
+  public record Row(
+      String href, String title, String when, String by, String population, String seed) {}
+
+  static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> wrong) {
+    Caller caller = form.caller();
+    return new SamplesPage(
+        ScrutinyUrls.tabs(caller, ScrutinyUrls.samples(caller)),
+        caller.scrutineer(),
+        ScrutinyUrls.samples(caller),
+        form.from(),
+        form.to(),
+        form.kinds(),
+        form.size(),
+        SampleDraw.MOST,
+        form.seed(),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong),
+        withheld("these samples", rows),
+        rows.stream().map(r -> row(r, caller)).toList());
+  }
+
+  private static Row row(SampleView.Row row, Caller caller) {
+    return new Row(
+        ScrutinyUrls.sample(caller, row.place()),
+        title(row),
+        LondonTime.format(row.at()),
+        row.by() + ", " + row.capacity(),
+        from(row),
+        row.seed());
+  }
+
+  /**
+   * Returns the title, with the number actually drawn if the user may see it. That may be fewer
+   * than requested.
+   */
+  static String title(SampleView.Row row) {
+    return "Sample of "
+        + row.size()
+            .flatMap(size -> row.population().map(all -> cases(Math.min(size, all))))
+            .orElse("cases");
+  }
+
+  /** Describes the sampling frame, with the population size if the user may see it. */
+  static String from(SampleView.Row row) {
+    String words = row.frame().words();
+    return row.population()
+        .map(all -> all + " " + words)
+        .orElse(
+            PartnershipComparisonPage.capitalise(words)
+                + ". Number of cases: "
+                + NOT_SHOWN.toLowerCase(Locale.UK));
+  }
+
+  /** Explains why some figures are hidden; empty if none are. */
+  static String withheld(String of, List<SampleView.Row> rows) {
+    return rows.stream().allMatch(row -> row.population().isPresent())
+        ? ""
+        : "Some figures for "
+            + of
+            + " are hidden because they could reveal a case that you cannot see.";
+  }
+
+  static String cases(int number) {
+    return number == 1 ? "1 case" : number + " cases";
+  }
+}

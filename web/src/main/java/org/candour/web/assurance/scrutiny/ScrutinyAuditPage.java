@@ -1,0 +1,85 @@
+package org.candour.web.assurance.scrutiny;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.engine.scrutiny.SamplingFrame;
+import org.candour.web.common.Link;
+import org.candour.web.common.form.AnswerLine;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+
+/**
+ * View model of one audit.
+ *
+ * @param sample how the sample was drawn, for its author
+ * @param form the form for drawing it, if the reader can
+ * @param eligible how many cases the form would draw from; may be empty
+ * @param matter the URL of the audit's matter, where the board's answer is recorded
+ */
+public record ScrutinyAuditPage(
+    ScrutinyAuditView audit,
+    String url,
+    String matter,
+    List<AnswerLine> sample,
+    List<Row> cases,
+    Optional<SamplesPage> form,
+    String eligible,
+    boolean blind,
+    List<ScrutinyAuditListPage.Recommendation> recommendations,
+    List<ScrutinyAuditListPage.Recommendation> previous,
+    ErrorSummary errors) {
+
+  /** A sampled case. One that is left out has no URL. */
+  public record Row(Link worksheet, String status, String colour) {}
+
+  static ScrutinyAuditPage of(
+      ScrutinyAuditView audit, SampleForm form, String eligible, List<FieldError> errors) {
+    Caller caller = audit.caller();
+    String url = WorkspaceUrls.audit(caller, audit.reference());
+    return new ScrutinyAuditPage(
+        audit,
+        url,
+        ScrutinyUrls.caseUrl(caller, audit.reference()),
+        audit.work().map(work -> sample(work.sample())).orElse(List.of()),
+        audit.work().stream()
+            .flatMap(work -> work.cases().stream())
+            .map(sampled -> row(url, sampled))
+            .toList(),
+        audit.canSample() ? Optional.of(SamplesPage.of(List.of(), form, errors)) : Optional.empty(),
+        eligible,
+        form.submitted().is("blind", "yes"),
+        ScrutinyAuditListPage.Recommendation.of(caller, audit.recommendations()),
+        ScrutinyAuditListPage.Recommendation.of(caller, audit.previous()),
+        ErrorSummary.of(errors));
+  }
+
+  private static List<AnswerLine> sample(ScrutinyAuditEvent.ScrutinySampleTaken sample) {
+    return List.of(
+        new AnswerLine(
+            "Chosen from",
+            new SamplingFrame(sample.from(), sample.to(), sample.concept())
+                .decided(sample.population())),
+        new AnswerLine("Seed", sample.seed()),
+        new AnswerLine(
+            "Method",
+            "The cases with the lowest SHA-256 hash of the seed, a space and the case reference"),
+        new AnswerLine("Hash of the eligible references", sample.populationHash()));
+  }
+
+  private static Row row(String url, ScrutinyAuditView.Case sampled) {
+    return new Row(
+        sampled
+            .reference()
+            .map(reference -> Link.to(reference, url + "/worksheets/" + sampled.position()))
+            .orElse(Link.to("A case that you can no longer audit", "")),
+        sampled.state().label(),
+        switch (sampled.state()) {
+          case COMPLETED -> "green";
+          case IN_PROGRESS, BLIND -> "blue";
+          case NOT_STARTED, LEFT_OUT -> "grey";
+        });
+  }
+}

@@ -1,0 +1,210 @@
+package org.candour.web.assurance.scrutiny;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
+import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.common.charts.ChartCard;
+import org.candour.web.reporting.comparison.ComparisonPage;
+
+/** View model of the scrutineer's home page, with the most urgent partnership first. */
+public record ScrutinyHomePage(
+    String heading,
+    String urgent,
+    String summary,
+    List<Card> cards,
+    List<ChartCard> charts,
+    List<String> notes,
+    List<Coming> coming) {
+
+  private static final int MAX_COMING = 6;
+
+  /**
+   * One partnership.
+   *
+   * @param progress how far its latest audit has got, as text
+   * @param segments whether each case of that audit is done
+   */
+  public record Card(
+      Link partnership,
+      Link task,
+      String due,
+      String colour,
+      String progress,
+      List<Boolean> segments,
+      boolean finished,
+      String answers) {}
+
+  /** A meeting or a planned diary entry. */
+  public record Coming(String date, String partnership, String event, Link link) {}
+
+  static ScrutinyHomePage of(
+      List<ScrutinyWorkspace> workspaces, ComparisonPage comparison, LocalDate today) {
+    return new ScrutinyHomePage(
+        workspaces.size() == 1 ? "Your scrutiny" : "Your " + workspaces.size() + " partnerships",
+        workspaces.stream()
+            .flatMap(
+                workspace ->
+                    workspace
+                        .nextTask()
+                        .filter(task -> task.due().filter(today::isAfter).isPresent())
+                        .map(task -> "You have overdue work in " + name(workspace) + ".")
+                        .stream())
+            .findFirst()
+            .orElse(""),
+        workspaces.stream()
+            .flatMap(workspace -> casesLeft(workspace).stream())
+            .findFirst()
+            .orElse("You have no cases waiting to be audited."),
+        workspaces.stream().map(workspace -> card(workspace, today)).toList(),
+        comparison.charts().subList(0, 2),
+        comparison.notes(),
+        coming(workspaces, today));
+  }
+
+  private static String name(ScrutinyWorkspace workspace) {
+    return workspace.caller().framework().name();
+  }
+
+  private static Optional<String> casesLeft(ScrutinyWorkspace workspace) {
+    return workspace.audits().stream()
+        .flatMap(
+            audit ->
+                audit
+                    .work()
+                    .filter(work -> audit.canEdit() && work.completed() < work.total())
+                    .map(
+                        work ->
+                            "You have "
+                                + SamplesPage.cases((int) (work.total() - work.completed()))
+                                + " left to audit in "
+                                + name(workspace)
+                                + workspace.tasks().stream()
+                                    .filter(task -> task.target().equals(audit.reference()))
+                                    .flatMap(task -> task.due().stream())
+                                    .findFirst()
+                                    .map(day -> ", due by " + LondonTime.format(day))
+                                    .orElse("")
+                                + ".")
+                    .stream())
+        .findFirst();
+  }
+
+  private static Card card(ScrutinyWorkspace workspace, LocalDate today) {
+    Caller caller = workspace.caller();
+    Optional<ScrutinyWorkspace.Task> next = workspace.nextTask();
+    Optional<ScrutinyAuditView> audit =
+        workspace.audits().stream().min(Comparator.comparing(each -> each.submitted().isPresent()));
+    Optional<ScrutinyAuditView.Work> work = audit.flatMap(ScrutinyAuditView::work);
+    long unanswered =
+        workspace.recommendations().stream().filter(each -> each.answer().isEmpty()).count();
+    return new Card(
+        Link.to(name(workspace), WorkspaceUrls.base(caller) + "/work"),
+        next.map(task -> Link.to(task.name(), WorkspaceUrls.task(caller, task)))
+            .orElse(Link.to("View audits", WorkspaceUrls.audits(caller))),
+        next.map(task -> due(task, today)).orElse("Nothing due"),
+        next.map(task -> colour(task, today)).orElse("grey"),
+        work.map(ScrutinyAuditView.Work::progress)
+            .or(() -> audit.map(ScrutinyAuditView::status))
+            .orElse("No audit yet"),
+        work.map(
+                own ->
+                    IntStream.range(0, (int) own.total())
+                        .mapToObj(index -> index < own.completed())
+                        .toList())
+            .orElse(List.of()),
+        audit.flatMap(ScrutinyAuditView::submitted).isPresent(),
+        workspace.recommendations().isEmpty()
+            ? "No recommendations made"
+            : unanswered == 0
+                ? "All recommendations answered"
+                : unanswered
+                    + (unanswered == 1 ? " recommendation" : " recommendations")
+                    + " unanswered");
+  }
+
+  static String due(ScrutinyWorkspace.Task task, LocalDate today) {
+    if (task.workingDaysLate() > 0) {
+      return task.workingDaysLate()
+          + (task.workingDaysLate() == 1 ? " working day" : " working days")
+          + " overdue";
+    }
+    return task.due()
+        .map(
+            day ->
+                day.isBefore(today)
+                    ? "Overdue"
+                    : day.equals(today) ? "Due today" : "Due " + CaseDates.brief(day, today))
+        .orElse("No due date");
+  }
+
+  static String colour(ScrutinyWorkspace.Task task, LocalDate today) {
+    return task.due()
+        .map(
+            day -> day.isBefore(today) ? "red" : day.isAfter(today.plusDays(1)) ? "grey" : "yellow")
+        .orElse("grey");
+  }
+
+  private static List<Coming> coming(List<ScrutinyWorkspace> workspaces, LocalDate today) {
+    List<Map.Entry<LocalDate, Coming>> coming = new ArrayList<>();
+    for (ScrutinyWorkspace workspace : workspaces) {
+      Caller caller = workspace.caller();
+      Set<String> observed = new HashSet<>();
+      for (ScrutinyWorkspace.DiaryEntry entry : workspace.diary()) {
+        if (entry.planned()) {
+          entry.meeting().ifPresent(observed::add);
+          coming.add(
+              Map.entry(
+                  entry.on(),
+                  new Coming(
+                      LondonTime.format(entry.on()),
+                      name(workspace),
+                      entry.activity().label() + ": " + entry.subject(),
+                      entry
+                          .meeting()
+                          .map(id -> agenda(caller, id))
+                          .orElse(
+                              Link.to(
+                                  "Open the entry",
+                                  WorkspaceUrls.diary(caller) + "?entry=" + entry.place())))));
+        }
+      }
+      workspace.meetings().stream()
+          .filter(meeting -> !observed.contains(meeting.id()))
+          .forEach(
+              meeting ->
+                  coming.add(
+                      Map.entry(
+                          meeting.on(),
+                          new Coming(
+                              LondonTime.format(meeting.on()),
+                              name(workspace),
+                              meeting.name(),
+                              agenda(caller, meeting.id())))));
+    }
+    return coming.stream()
+        .filter(each -> !each.getKey().isBefore(today))
+        .sorted(Map.Entry.comparingByKey())
+        .limit(MAX_COMING)
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  static Link agenda(Caller caller, String meeting) {
+    String[] ids = meeting.split("/", 2);
+    return Link.to(
+        "Read the agenda", WorkspaceUrls.base(caller) + Urls.of("meetings", ids[0], ids[1]));
+  }
+}

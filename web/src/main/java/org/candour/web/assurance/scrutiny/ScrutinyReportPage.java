@@ -1,0 +1,79 @@
+package org.candour.web.assurance.scrutiny;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
+import org.candour.application.assurance.scrutiny.ScrutinyReport;
+import org.candour.domain.journal.ScrutinyAuditEvent;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+
+/**
+ * View model of an audit's report, with the author's form while it is a draft.
+ *
+ * @param recommendations the names of the form's fields for recommendations, including spare ones
+ */
+public record ScrutinyReportPage(
+    ScrutinyReport report,
+    String url,
+    FormData form,
+    List<String> recommendations,
+    long revision,
+    boolean editing,
+    String key,
+    ErrorSummary errors) {
+
+  private static final int SPARE = 3;
+
+  /** Returns the form as it was last saved. */
+  static FormData saved(ScrutinyAuditView audit) {
+    MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
+    audit
+        .work()
+        .ifPresent(
+            work -> {
+              fields.putSingle(
+                  ScrutinyAuditEvent.FINDINGS,
+                  work.findings().isEmpty() ? work.assembledFindings() : work.findings());
+              fields.putSingle(ScrutinyAuditEvent.CONCLUSIONS, work.conclusions());
+              for (int index = 0; index < work.recommendations().size(); index++) {
+                fields.putSingle(
+                    ScrutinyAuditEvent.RECOMMENDATION + (index + 1),
+                    work.recommendations().get(index));
+              }
+            });
+    return new FormData(fields);
+  }
+
+  /** Returns the URL of the report as a file in a format. */
+  public String download(String format) {
+    return WorkspaceUrls.audit(report.audit().caller(), report.audit().reference())
+        + Urls.of("download", format);
+  }
+
+  static List<String> recommendationFields(int count) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(number -> ScrutinyAuditEvent.RECOMMENDATION + number)
+        .toList();
+  }
+
+  static ScrutinyReportPage of(
+      ScrutinyReport report, FormData form, boolean editing, List<FieldError> errors) {
+    ScrutinyAuditView audit = report.audit();
+    return new ScrutinyReportPage(
+        report,
+        WorkspaceUrls.audit(audit.caller(), audit.reference()) + "/report",
+        form,
+        recommendationFields(
+            form.after(ScrutinyAuditEvent.RECOMMENDATION).size() + (errors.isEmpty() ? SPARE : 0)),
+        audit.work().map(ScrutinyAuditView.Work::revision).orElse(0L),
+        editing && audit.canEdit(),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(errors));
+  }
+}

@@ -1,0 +1,47 @@
+package org.candour.web.assurance.scrutiny;
+
+import java.util.List;
+import org.candour.application.common.request.Caller;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
+
+/** URLs and page layouts of a partnership's scrutiny pages. */
+final class ScrutinyUrls {
+  private ScrutinyUrls() {}
+
+  static String reviews(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "scrutiny");
+  }
+
+  static String figures(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "spreadsheets", "figures");
+  }
+
+  static String samples(Caller caller) {
+    return reviews(caller) + "/samples";
+  }
+
+  static String sample(Caller caller, long place) {
+    return samples(caller) + Urls.of(Long.toString(place));
+  }
+
+  static String caseUrl(Caller caller, String reference) {
+    return Urls.of("p", caller.who().partnership().value(), "cases", reference);
+  }
+
+  static Page page(Caller caller, String title) {
+    return Page.of(caller, MenuSection.SCRUTINY, title);
+  }
+
+  /** Returns the tabs, with the given one active. */
+  static List<Link> tabs(Caller caller, String activeTab) {
+    return List.of(
+        new Link("Reviews", reviews(caller), activeTab.equals(reviews(caller))),
+        new Link(
+            "Audits", WorkspaceUrls.audits(caller), activeTab.equals(WorkspaceUrls.audits(caller))),
+        new Link("Audit samples", samples(caller), activeTab.equals(samples(caller))),
+        Link.to("Refused requests", Urls.of("p", caller.who().partnership().value(), "refusals")));
+  }
+}

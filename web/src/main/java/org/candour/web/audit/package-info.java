@@ -1,5 +1,0 @@
-/** The pages of multi-agency audits and self-assessments. */
-@NullMarked
-package org.candour.web.audit;
-
-import org.jspecify.annotations.NullMarked;

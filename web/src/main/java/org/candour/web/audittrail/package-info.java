@@ -1,8 +1,0 @@
-/**
- * The log of a partnership's refused commands. Depends on the shared web helpers and the
- * application layer.
- */
-@NullMarked
-package org.candour.web.audittrail;
-
-import org.jspecify.annotations.NullMarked;

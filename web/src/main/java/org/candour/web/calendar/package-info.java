@@ -1,8 +1,0 @@
-/**
- * Pages for a partnership's non-working days: closing days, previewing the effect on deadlines, and
- * reopening them.
- */
-@NullMarked
-package org.candour.web.calendar;
-
-import org.jspecify.annotations.NullMarked;

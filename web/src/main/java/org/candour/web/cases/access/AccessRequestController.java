@@ -1,0 +1,105 @@
+package org.candour.web.cases.access;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+
+/**
+ * Handles a request for access to a case, identified by its reference. The response does not reveal
+ * whether the case exists.
+ */
+@Path("p/{partnership}/ask-access")
+@Controller
+@RequestScoped
+public class AccessRequestController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response form(@Context SecurityContext security) {
+    return show(200, callers.requireCaller(partnership, security), FormData.empty(), List.of());
+  }
+
+  @POST
+  public Response requestAccess(
+      MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    List<FieldError> wrong =
+        new ArrayList<>(CommandOptionFields.checkLength(AccessRequestPage.REASON, formData));
+    if (formData.text(AccessRequestPage.REASON).isEmpty()) {
+      wrong.add(
+          FieldError.input(AccessRequestPage.REASON, "Enter why you need access to the case"));
+    }
+    if (formData.text(AccessRequestPage.REFERENCE).isEmpty()) {
+      wrong.add(0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the case reference"));
+    }
+    if (!wrong.isEmpty()) {
+      return show(422, caller, formData, wrong);
+    }
+    return OutcomePage.of(
+        casework
+            .access()
+            .requestAccess(
+                caller.who(),
+                formData.text(AccessRequestPage.REFERENCE),
+                formData.text(AccessRequestPage.REASON),
+                CommandOptionFields.options(formData)),
+        asked -> PageResponses.redirectTo(caseListUrl(caller), FlashMessage.ASKED),
+        (status, reasons) ->
+            show(
+                status,
+                caller,
+                formData,
+                reasons.stream().map(r -> FieldError.of(r, AccessRequestPage.REASON)).toList()));
+  }
+
+  static String caseListUrl(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "cases");
+  }
+
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "access/ask.vm",
+        Page.of(caller, MenuSection.CASES, "Request access to a case")
+            .withBreadcrumbs(Link.to("Cases", caseListUrl(caller)))
+            .failing(!wrong.isEmpty()),
+        new AccessRequestPage(
+            Urls.of("p", caller.who().partnership().value(), "ask-access"),
+            caseListUrl(caller),
+            formData.text(AccessRequestPage.REFERENCE),
+            formData.text(AccessRequestPage.REASON),
+            UUID.randomUUID().toString(),
+            ErrorSummary.of(wrong)));
+  }
+}

@@ -1,0 +1,142 @@
+package org.candour.web.cases.access;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the declarations that a user must make before any part of a case is shown. */
+@Path("p/{partnership}/cases/{reference}/declare")
+@Controller
+@RequestScoped
+public class DeclarationController {
+  private static final String FIELD = "declarations";
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  /** The page to return to afterwards. */
+  @QueryParam("next")
+  @DefaultValue("")
+  String next = "";
+
+  /** The person whose declarations the business unit records; empty for the user's own. */
+  @QueryParam("person")
+  @DefaultValue("")
+  String person = "";
+
+  @GET
+  public Response form(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    return show(200, open(security), Set.of(), List.of(), FlashMessage.textFor(done));
+  }
+
+  @POST
+  public Response declare(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    CaseView view = open(security);
+    Caller caller = view.caller();
+    FormData formData = new FormData(sent);
+    Set<String> declared = Set.copyOf(formData.all(FIELD));
+    Optional<PersonId> other = otherPerson(view);
+    if (declared.isEmpty()
+        || !DeclarationPage.required(view, other).stream()
+            .allMatch(it -> declared.contains(it.id()))) {
+      return show(
+          422,
+          view,
+          declared,
+          List.of(
+              FieldError.input(
+                  FIELD, "Confirm every statement, or declare a conflict of interest")),
+          "");
+    }
+    AccessCommand command =
+        new AccessCommand.Declare(other.orElse(caller.who().person()), declared);
+    return OutcomePage.of(
+        casework
+            .access()
+            .execute(caller.who(), reference, command, CommandOptionFields.options(formData)),
+        done -> PageResponses.redirectTo(returnUrl(view), FlashMessage.DECLARED),
+        (status, reasons) ->
+            show(
+                status,
+                open(security),
+                declared,
+                reasons.stream().map(r -> FieldError.of(r, FIELD)).toList(),
+                ""));
+  }
+
+  private Optional<PersonId> otherPerson(CaseView view) {
+    if (person.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!view.caller().inBusinessUnit() || !view.names().containsKey(person)) {
+      throw new NotFoundException();
+    }
+    return Optional.of(new PersonId(person));
+  }
+
+  private String returnUrl(CaseView view) {
+    return DeclarationLinks.returnPath(view.caller(), next)
+        .orElse(CaseHeader.url(view.caller(), view.reference()));
+  }
+
+  private Response show(
+      int status, CaseView view, Set<String> ticked, List<FieldError> wrong, String banner) {
+    Optional<PersonId> other = otherPerson(view);
+    if (DeclarationPage.required(view, other).isEmpty()) {
+      return PageResponses.redirectTo(returnUrl(view));
+    }
+    return pages.show(
+        status,
+        "access/declare.vm",
+        CaseHeader.subpage(view, "Declare any interests")
+            .withBanner(banner)
+            .failing(!wrong.isEmpty()),
+        DeclarationPage.of(
+            view,
+            casework.declarations().names(view.caller().who(), reference).orElse(List.of()),
+            other,
+            returnUrl(view),
+            ticked,
+            wrong));
+  }
+
+  private CaseView open(SecurityContext security) {
+    return callers.openCase(partnership, reference, security);
+  }
+}

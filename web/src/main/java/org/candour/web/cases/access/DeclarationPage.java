@@ -1,0 +1,82 @@
+package org.candour.web.cases.access;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.pathway.CaseAccessRules;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+
+/**
+ * View model of the declarations required before a case is shown.
+ *
+ * @param onBehalfOf the name of the person whose declarations the business unit records; empty for
+ *     the user's own
+ * @param names the subject and their family; none for a user who is only asked for a return
+ * @param reviews the type and referring agency of each review
+ */
+public record DeclarationPage(
+    String caseTitle,
+    String onBehalfOf,
+    List<String> names,
+    List<String> reviews,
+    String action,
+    String conflict,
+    List<Item> declarations,
+    String error,
+    String key,
+    ErrorSummary errors) {
+  /** One declaration. */
+  public record Item(String id, String says, ReasonView rule, boolean ticked) {}
+
+  /** Returns the user's outstanding declarations, or all of them if they are another person's. */
+  static List<CaseAccessRules.Declaration> required(CaseView view, Optional<PersonId> other) {
+    return other.isPresent()
+        ? List.copyOf(view.caller().framework().access().declarations().values())
+        : view.toDeclare();
+  }
+
+  static DeclarationPage of(
+      CaseView view,
+      List<String> names,
+      Optional<PersonId> other,
+      String returnTo,
+      Set<String> ticked,
+      List<FieldError> wrong) {
+    Caller caller = view.caller();
+    String address = CaseHeader.url(caller, view.reference());
+    return new DeclarationPage(
+        CaseHeader.name(view),
+        other.map(person -> view.names().getOrDefault(person.value(), person.value())).orElse(""),
+        names,
+        view.assessment().reviews().stream().map(r -> review(r, view)).toList(),
+        other
+            .map(person -> DeclarationLinks.onBehalfOf(caller, person, view.reference(), returnTo))
+            .orElse(
+                returnTo.equals(address)
+                    ? address + "/declare"
+                    : DeclarationLinks.url(caller, view.reference(), returnTo)),
+        address + (other.isPresent() ? "/access" : "/conflict"),
+        required(view, other).stream()
+            .map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule()), ticked.contains(d.id())))
+            .toList(),
+        FieldError.messageFor("declarations", wrong),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+
+  private static String review(ReviewStatus review, CaseView view) {
+    return review.type().name()
+        + ", referred "
+        + review.opened().words()
+        + " by "
+        + view.framework().register().agencyName(review.agency());
+  }
+}

@@ -1,0 +1,142 @@
+package org.candour.web.cases.family;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CaseCommand;
+import org.candour.application.common.command.FamilyCommand;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.Option;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormMerge;
+
+/**
+ * The form that adds a relative or changes a member. A change saves only what the user edited.
+ *
+ * @param member the person to change; empty for a new relative
+ */
+record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData submitted) {
+  private static final String PREFIX = "detail-";
+
+  /** The details behind "More details", which is open if any has a value or an error. */
+  private static final Set<String> FURTHER_DETAILS =
+      Set.of(
+          FamilyFields.OTHER_NAMES,
+          FamilyFields.SECOND_RELATIONSHIP,
+          FamilyFields.SECOND_RELATED_TO,
+          FamilyFields.STATUS,
+          FamilyFields.DIED_ON,
+          FamilyFields.ETHNICITY,
+          FamilyFields.DISABILITY);
+
+  private boolean isSubject() {
+    return member.filter(FamilyMember::isSubject).isPresent();
+  }
+
+  private Map<String, Value> stored() {
+    return member.map(FamilyMember::details).orElse(Map.of());
+  }
+
+  private List<Field> fields() {
+    if (isSubject()) {
+      return FamilyFields.ofSubject(view.framework());
+    }
+    Family family = view.family();
+    List<Option> people =
+        new ArrayList<>(family.othersThan(member.map(FamilyMember::id).orElse("")));
+    // Otherwise saving the form would relate them to the first person in the list.
+    member.stream()
+        .flatMap(found -> found.links().stream())
+        .map(FamilyMember.Link::to)
+        .filter(id -> family.member(id).isEmpty())
+        .distinct()
+        .forEach(id -> people.add(new Option(id, "A person who has been removed")));
+    return FamilyFields.ofRelative(people);
+  }
+
+  private FormMerge merge() {
+    return new FormMerge(PREFIX, fields(), stored(), submitted);
+  }
+
+  List<FieldError> conflicts() {
+    return merge().conflicts(field -> "A colleague");
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> errors = new ArrayList<>(conflicts());
+    errors.addAll(FormAnswers.read(PREFIX, merge().editedFields(), submitted).errors());
+    return errors;
+  }
+
+  /** Returns the command, or empty if the form changes nothing. */
+  Optional<CaseCommand> command() {
+    Map<String, Value> changes = new HashMap<>(merge().changes());
+    merge().cleared().forEach(id -> changes.put(id, new Value.NotKnown()));
+    changes
+        .entrySet()
+        .removeIf(
+            change ->
+                !stored().containsKey(change.getKey())
+                    && isDefault(change.getKey(), change.getValue()));
+    if (member.isEmpty()) {
+      return Optional.of(new FamilyCommand.AddRelative(changes));
+    }
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new FamilyCommand.ChangeFamilyMember(member.get().id(), changes));
+  }
+
+  private static boolean isDefault(String detail, Value value) {
+    return value instanceof Value.NotKnown
+        || (detail.endsWith(FamilyFields.RELATED_TO) && value.words().equals(Family.SUBJECT));
+  }
+
+  FieldError error(Reason reason) {
+    return FieldError.of(
+        reason,
+        reason
+            .field()
+            .filter(id -> fields().stream().anyMatch(field -> field.id().equals(id)))
+            .map(PREFIX::concat)
+            .orElse(""));
+  }
+
+  String title() {
+    return member.isEmpty() ? "Add a family or household member" : "Change details";
+  }
+
+  FamilyMemberPage page(List<FieldError> errors) {
+    String action =
+        member.map(found -> FamilyMemberView.of(view, found).url()).orElse(FamilyPage.addUrl(view));
+    boolean moreOpen =
+        !errors.isEmpty() || stored().keySet().stream().anyMatch(FURTHER_DETAILS::contains);
+    return new FamilyMemberPage(
+        member
+            .flatMap(FamilyMember::name)
+            .map(name -> "Change " + name + "’s details")
+            .orElse(title()),
+        action,
+        FamilyPage.url(view),
+        member.isEmpty() || isSubject() ? "" : action + "/remove",
+        member.isEmpty(),
+        isSubject(),
+        moreOpen,
+        FamilyQuestions.of(PREFIX, fields(), merge().forRedisplay(), errors),
+        merge().shown(),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(errors));
+  }
+}

@@ -1,0 +1,24 @@
+package org.candour.web.cases.family;
+
+import java.util.Map;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.Question;
+
+/**
+ * View model of the form that adds or changes a family member.
+ *
+ * @param removeUrl empty for the subject and for a new relative
+ * @param fingerprints the stored details that the form shows, for detecting concurrent edits
+ */
+public record FamilyMemberPage(
+    String heading,
+    String action,
+    String cancelUrl,
+    String removeUrl,
+    boolean adding,
+    boolean subject,
+    boolean moreOpen,
+    Map<String, Question> questions,
+    String fingerprints,
+    String key,
+    ErrorSummary errors) {}

@@ -1,0 +1,89 @@
+package org.candour.web.cases.family;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyFields;
+import org.candour.engine.family.FamilyMember;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.AnswerLine;
+
+/**
+ * View model of one person in the family.
+ *
+ * @param age their age; empty if it is not known or they have died
+ * @param summary their relationship and circumstances in one line
+ * @param born text such as "born 2 June 1999"; empty if it is not known
+ * @param details everything known about them, with labels
+ * @param url the URL of the form that changes them
+ */
+public record FamilyMemberView(
+    String name,
+    String age,
+    String relationship,
+    String summary,
+    String born,
+    String otherNames,
+    String address,
+    boolean subject,
+    boolean doNotContact,
+    List<AnswerLine> details,
+    String url) {
+  /** Builds the view of a member, with the details that the user can see. */
+  public static FamilyMemberView of(CaseView view, FamilyMember member) {
+    Family family = view.family();
+    String born =
+        member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.words()).orElse("");
+    String circumstances =
+        member.hasDied()
+            ? ("died " + member.diedOn().map(Value::words).orElse("")).strip()
+            : member.isUnborn() ? born : member.livesElsewhere() ? "lives elsewhere" : "";
+    return new FamilyMemberView(
+        member.displayName(),
+        member
+            .ageOn(LondonTime.dayOf(view.assessment().about()))
+            .filter(age -> !member.hasDied())
+            .orElse(""),
+        family.relationshipOf(member),
+        family.relationshipOf(member)
+            + (circumstances.isEmpty() ? "" : ", " + circumstances)
+            + member.note().map(note -> ". " + note).orElse(""),
+        born,
+        member.otherNames().orElse(""),
+        member.address().orElse(""),
+        member.isSubject(),
+        member.doNotContact(),
+        details(family, member),
+        FamilyPage.url(view) + Urls.of("members", member.id()));
+  }
+
+  private static List<AnswerLine> details(Family family, FamilyMember member) {
+    Map<String, Optional<String>> lines = new LinkedHashMap<>();
+    lines.put(
+        "Relationship",
+        Optional.of(String.join(". ", family.relationshipsOf(member)))
+            .filter(text -> !text.isEmpty()));
+    lines.put("Also known as", member.otherNames());
+    lines.put(member.isUnborn() ? "Due date" : "Date of birth", member.born().map(Value::words));
+    lines.put(
+        "Died",
+        Optional.of(member.diedOn().map(Value::words).orElse("Yes"))
+            .filter(text -> member.hasDied()));
+    lines.put(
+        "In the same household",
+        Optional.ofNullable(member.details().get(FamilyFields.HOUSEHOLD)).map(Value::words));
+    lines.put("Address", member.address());
+    lines.put("Sex", member.sex().map(sex -> sex.option().label()));
+    lines.put("Ethnicity", member.ethnicity());
+    lines.put("Health or disability", member.disability());
+    lines.put("Note", member.note());
+    return lines.entrySet().stream()
+        .flatMap(line -> line.getValue().map(text -> new AnswerLine(line.getKey(), text)).stream())
+        .toList();
+  }
+}

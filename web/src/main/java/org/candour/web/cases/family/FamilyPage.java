@@ -1,0 +1,95 @@
+package org.candour.web.cases.family;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.family.CaseChronology;
+import org.candour.application.cases.family.Genogram;
+import org.candour.engine.family.Family;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.SafeHtml;
+import org.candour.web.common.form.AnswerLine;
+
+/**
+ * View model of the Family and chronology tab, and of the family as a list.
+ *
+ * @param addUrl the URL for adding a person; empty if the user cannot change the family
+ * @param genogram the genogram; none if no relative is recorded
+ * @param genogramWidth its width in pixels, by which the page makes room for it
+ * @param omissions the people whom the genogram does not show, each with the reason
+ * @param chronology the merged chronology; none if it has no events
+ * @param noChronology why there are no events; empty if the policy asks for no chronology
+ * @param contactSummary the contact that is owed; empty if the user does not handle it
+ */
+public record FamilyPage(
+    CaseHeader head,
+    String url,
+    String addUrl,
+    String subjectName,
+    FamilyMemberView subject,
+    List<FamilyMemberView> relatives,
+    List<SafeHtml> genogram,
+    int genogramWidth,
+    List<AnswerLine> omissions,
+    List<ChronologySection> chronology,
+    String noChronology,
+    String contactSummary) {
+
+  static FamilyPage of(CaseView view, ChronologyFilter filter) {
+    return of(view, filter, "");
+  }
+
+  static FamilyPage of(CaseView view, ChronologyFilter filter, String contactSummary) {
+    Family family = view.family();
+    Optional<Genogram> genogram = Genogram.of(view);
+    CaseChronology chronology = CaseChronology.of(view);
+    return new FamilyPage(
+        CaseHeader.of(view, "/family"),
+        url(view),
+        addUrl(view),
+        family.subject().firstName().orElse("the subject"),
+        FamilyMemberView.of(view, family.subject()),
+        family.householdFirst().stream()
+            .map(relative -> FamilyMemberView.of(view, relative))
+            .toList(),
+        genogram.stream().map(found -> new SafeHtml(found.drawing().toSvg())).toList(),
+        genogram.map(found -> found.drawing().width()).orElse(0),
+        genogram.stream()
+            .flatMap(found -> found.omissions().stream())
+            .map(
+                omission ->
+                    new AnswerLine(
+                        family.nameWithRelationship(omission.member()), omission.reason()))
+            .toList(),
+        chronology.events().isEmpty()
+            ? List.of()
+            : List.of(
+                ChronologySection.of(
+                    chronology, family, CaseHeader.url(view.caller(), view.reference()), filter)),
+        whyEmpty(chronology),
+        contactSummary);
+  }
+
+  private static String whyEmpty(CaseChronology chronology) {
+    if (!chronology.askedFor() || !chronology.events().isEmpty()) {
+      return "";
+    }
+    return chronology.complete()
+        ? "No agency has sent a chronology yet. Events will appear here as returns are received."
+        : "There are no chronologies that you can see.";
+  }
+
+  static String url(CaseView view) {
+    return CaseHeader.url(view.caller(), view.reference()) + "/family";
+  }
+
+  static boolean canChange(CaseView view) {
+    return view.caller().inBusinessUnit()
+        && view.erased().isEmpty()
+        && view.assessment().mistake().isEmpty();
+  }
+
+  static String addUrl(CaseView view) {
+    return canChange(view) ? url(view) + "/add" : "";
+  }
+}

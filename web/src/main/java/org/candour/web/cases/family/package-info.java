@@ -1,0 +1,5 @@
+/** Pages for the family, the genogram and the merged chronology of a case. */
+@NullMarked
+package org.candour.web.cases.family;
+
+import org.jspecify.annotations.NullMarked;

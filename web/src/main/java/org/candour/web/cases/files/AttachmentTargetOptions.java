@@ -1,0 +1,167 @@
+package org.candour.web.cases.files;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.FilesView;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.pathway.Paper;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.assessment.StepStatus.State;
+import org.candour.engine.text.FrameworkNames;
+
+/**
+ * Lists and encodes what a case's file can be attached to. The form value is empty for the whole
+ * case; otherwise it is the review, the step and optionally the agency and a document, separated by
+ * slashes.
+ *
+ * @param picked the selected value
+ */
+record AttachmentTargetOptions(FilesView view, String picked) {
+  private static final Set<State> BEGUN =
+      Set.of(State.OPEN, State.MET, State.RETURNED, State.WITH_LADDER);
+
+  /** Parses a form value into an attachment target. */
+  static AttachmentTarget parse(String reference, String value) {
+    String[] parts = value.split("/", -1);
+    return parts.length < 2
+        ? new AttachmentTarget.InCase(reference)
+        : new AttachmentTarget.InCase(
+            reference,
+            Optional.of(new ReviewStepKey(parts[0], parts[1])),
+            part(parts, 2),
+            part(parts, 3));
+  }
+
+  private static Optional<String> part(String[] parts, int index) {
+    return parts.length > index && !parts[index].isEmpty()
+        ? Optional.of(parts[index])
+        : Optional.empty();
+  }
+
+  /** A document is offered only when its upload has to be repeated. */
+  private Optional<FilesPage.Target> pickedDocument(CaseView caseView) {
+    String[] parts = picked.split("/", -1);
+    return part(parts, 3)
+        .flatMap(
+            id ->
+                caseView
+                    .assessment()
+                    .review(parts[0])
+                    .flatMap(review -> ReviewDocument.find(review.type(), id)))
+        .map(document -> option(picked, document.name()));
+  }
+
+  /** Encodes a file's target as a form value. */
+  static String value(FileView file) {
+    return file.of()
+        .map(key -> key.review() + "/" + key.step() + file.agency().map("/"::concat).orElse(""))
+        .orElse("");
+  }
+
+  /** Returns the targets available to the user; none for a meeting. */
+  List<FilesPage.Target> all() {
+    List<FilesPage.Target> places = new ArrayList<>();
+    view.inCase()
+        .ifPresent(
+            caseView -> {
+              pickedDocument(caseView).ifPresent(places::add);
+              if (view.canAttach()) {
+                places.add(option("", "The whole case"));
+              }
+              caseView.assessment().all().forEach(review -> places.addAll(of(review, caseView)));
+            });
+    return places;
+  }
+
+  private List<FilesPage.Target> of(ReviewStatus review, CaseView caseView) {
+    List<FilesPage.Target> places = new ArrayList<>();
+    if (!review.type().isOfCase() && view.canAttach()) {
+      places.add(
+          option(review.review() + "/" + Paper.REFERRAL, "The referral: " + review.type().name()));
+    }
+    caseView.assessment().plan().actions().stream()
+        .filter(action -> action.review().equals(review.review()))
+        .filter(
+            action ->
+                caseView.caller().inBusinessUnit()
+                    || caseView.caller().agencies().contains(action.agency()))
+        .forEach(
+            action ->
+                places.add(
+                    option(review.review() + "/" + action.action(), describe(action.action()))));
+    review.steps().stream()
+        .filter(step -> BEGUN.contains(step.state()))
+        .forEach(step -> places.addAll(of(step, review, caseView)));
+    return places;
+  }
+
+  private List<FilesPage.Target> of(StepStatus step, ReviewStatus review, CaseView caseView) {
+    String value = review.review() + "/" + step.step().id();
+    Collection<String> agencies = step.agencies();
+    if (!agencies.isEmpty()) {
+      return agencies.stream()
+          .filter(
+              agency ->
+                  caseView.caller().inBusinessUnit()
+                      || caseView.caller().agencies().contains(agency))
+          .map(
+              agency -> option(value + "/" + agency, describe(step, Optional.of(agency), caseView)))
+          .toList();
+    }
+    boolean available =
+        caseView.caller().inBusinessUnit()
+            || picked.equals(value)
+            || caseView.theirs().stream()
+                .anyMatch(
+                    assignedTask ->
+                        assignedTask.review().equals(review.review())
+                            && assignedTask.step().equals(step.step().id()));
+    return available
+        ? List.of(option(value, describe(step, Optional.empty(), caseView)))
+        : List.of();
+  }
+
+  private static String describe(StepStatus step, Optional<String> agency, CaseView caseView) {
+    return step.step().name()
+        + agency.map(id -> ": " + FrameworkNames.agency(caseView.framework(), id)).orElse("");
+  }
+
+  private FilesPage.Target option(String value, String label) {
+    boolean withinPicked = !picked.isEmpty() && value.startsWith(picked + "/");
+    return new FilesPage.Target(value, label, withinPicked || value.equals(picked));
+  }
+
+  /** Describes a file's target; empty for the case or the meeting as a whole. */
+  String describe(FileView file) {
+    return view.inCase()
+        .flatMap(caseView -> file.of().map(key -> describe(key, file.agency(), caseView)))
+        .orElse("");
+  }
+
+  private static String describe(String action) {
+    return "Action " + ActionView.number(action);
+  }
+
+  private static String describe(ReviewStepKey key, Optional<String> agency, CaseView caseView) {
+    if (caseView.assessment().plan().action(key.step(), key.review()).isPresent()) {
+      return describe(key.step());
+    }
+    return key.step().equals(Paper.REFERRAL)
+        ? "The referral"
+        : caseView
+            .assessment()
+            .review(key.review())
+            .flatMap(review -> review.step(key.step()))
+            .map(step -> describe(step, agency, caseView))
+            .orElse("A task in this case");
+  }
+}

@@ -1,0 +1,27 @@
+package org.candour.web.cases.files;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import org.candour.application.cases.files.AttachmentTarget;
+
+/**
+ * Uploads and downloads the files of a case. It renders no page, so it is not an MVC controller.
+ */
+@Path("p/{partnership}/cases/{reference}/files")
+@RequestScoped
+public class CaseFileTransfer extends AbstractFileTransfer {
+  @PathParam("reference")
+  String reference = "";
+
+  @Override
+  AttachmentTarget target() {
+    return new AttachmentTarget.InCase(reference);
+  }
+
+  /** A file can belong to the case or to one of its steps or actions. */
+  @Override
+  AttachmentTarget uploadTarget(String to) {
+    return AttachmentTargetOptions.parse(reference, to);
+  }
+}

@@ -1,0 +1,29 @@
+package org.candour.web.cases.files;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import java.util.Optional;
+import org.candour.application.cases.files.AttachmentTarget;
+
+/**
+ * Uploads and downloads the papers of an agenda item. It renders no page, so it is not an MVC
+ * controller.
+ */
+@Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}/papers")
+@RequestScoped
+public class ItemPaperTransfer extends AbstractFileTransfer {
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @PathParam("businessItem")
+  String item = "";
+
+  @Override
+  AttachmentTarget target() {
+    return new AttachmentTarget.AtMeeting(body, meeting, Optional.of(item));
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.web.cases.files;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the papers of an agenda item. */
+@Path("p/{partnership}/meetings/{body}/{meeting}/business/{businessItem}/papers")
+@Controller
+@RequestScoped
+public class ItemPapersController extends AbstractFilesController {
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @PathParam("businessItem")
+  String item = "";
+
+  /** Shows the files. {@code replaces} names the file that the next upload supersedes. */
+  @GET
+  public Response show(
+      @QueryParam("replaces") @DefaultValue("") String replaces,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    return filesPage(
+        new AttachmentTarget.AtMeeting(body, meeting, Optional.of(item)),
+        "",
+        replaces,
+        done,
+        security);
+  }
+}

@@ -1,0 +1,104 @@
+package org.candour.web.cases.files;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.files.FilesView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.form.FormData;
+import org.candour.web.records.erasure.AbstractErasureController;
+import org.candour.web.records.erasure.ErasureForm;
+import org.candour.web.records.erasure.ErasureForm.Answer;
+import org.candour.web.records.erasure.ErasureForm.Subject;
+
+/**
+ * Erases a file of a meeting. A case's file is erased from the case history, like any other answer.
+ */
+@Path("p/{partnership}/meetings/{body}/{meeting}/files/erase/{place: \\d{1,9}}")
+@Controller
+@RequestScoped
+public class MeetingFileErasureController extends AbstractErasureController<FilesView> {
+  @Inject AttachmentService attachments;
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @PathParam("place")
+  long place;
+
+  @Override
+  protected FilesView open(SecurityContext security) {
+    return attachments
+        .list(
+            PageCallerResolver.tenantUser(partnership, security),
+            new AttachmentTarget.AtMeeting(body, meeting))
+        .filter(view -> view.caller().inBusinessUnit())
+        .orElseThrow(NotFoundException::new);
+  }
+
+  @Override
+  protected Caller caller(FilesView view) {
+    return view.caller();
+  }
+
+  @Override
+  protected ErasureScope scope() {
+    return new ErasureScope.Meeting(body, meeting);
+  }
+
+  @Override
+  protected Page layout(FilesView view) {
+    return FilesPageLayout.of(view).page();
+  }
+
+  @Override
+  protected Outcome<?> erase(FilesView view, ErasureCommand.Erase command, CommandOptions options) {
+    return attachments.erase(
+        view.caller().who(),
+        new AttachmentTarget.AtMeeting(body, meeting),
+        place,
+        command.reason(),
+        options);
+  }
+
+  @Override
+  protected ErasureForm buildForm(FilesView view, FormData formData) {
+    FileView file =
+        view.at(place)
+            .filter(fileView -> fileView.state() != FileView.State.ERASED)
+            .orElseThrow(NotFoundException::new);
+    FilesPageLayout layout = FilesPageLayout.of(view);
+    return new ErasureForm(
+        new Subject(
+            layout.of(),
+            place,
+            file.name(),
+            "Attached on " + LondonTime.format(file.attached()),
+            "The history will still show who attached a file and when.",
+            "To correct a mistake in the file, attach a new version instead.",
+            layout.eraseUrl(place),
+            layout.address(),
+            ""),
+        List.of(new Answer(place, AttachedFile.NAME, "File", file.name())),
+        formData);
+  }
+}

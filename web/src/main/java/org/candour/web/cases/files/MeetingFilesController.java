@@ -1,0 +1,35 @@
+package org.candour.web.cases.files;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.cases.files.AttachmentTarget;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the files of a meeting. */
+@Path("p/{partnership}/meetings/{body}/{meeting}/files")
+@Controller
+@RequestScoped
+public class MeetingFilesController extends AbstractFilesController {
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  /** Shows the files. {@code replaces} names the file that the next upload supersedes. */
+  @GET
+  public Response show(
+      @QueryParam("replaces") @DefaultValue("") String replaces,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    return filesPage(new AttachmentTarget.AtMeeting(body, meeting), "", replaces, done, security);
+  }
+}

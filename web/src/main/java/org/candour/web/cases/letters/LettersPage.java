@@ -1,0 +1,46 @@
+package org.candour.web.cases.letters;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.cases.letters.Addressee;
+import org.candour.application.cases.letters.LetterKind;
+import org.candour.application.cases.letters.LettersView;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+
+/** View model of the letters that can be downloaded for each review of a case. */
+public record LettersPage(CaseHeader head, List<OfReview> reviews) {
+
+  /** The letters of one review. */
+  public record OfReview(String type, List<Letter> letters) {}
+
+  /** A letter, with the URLs of its two formats. */
+  public record Letter(String title, String wordHref, String pdfHref) {}
+
+  public static LettersPage of(LettersView view) {
+    String base = CaseHeader.url(view.inCase().caller(), view.inCase().reference());
+    Map<String, OfReview> reviews = new LinkedHashMap<>();
+    for (Addressee addressee : view.to()) {
+      reviews
+          .computeIfAbsent(
+              addressee.review().review(),
+              id -> new OfReview(addressee.review().type().name(), new ArrayList<>()))
+          .letters()
+          .add(letter(addressee, base));
+    }
+    return new LettersPage(
+        CaseHeader.of(view.inCase(), "/documents"), List.copyOf(reviews.values()));
+  }
+
+  private static Letter letter(Addressee addressee, String base) {
+    String url =
+        base + Urls.of("reviews", addressee.review().review(), "letters", addressee.kind().code());
+    if (addressee.kind() != LetterKind.AGENCY) {
+      return new Letter(addressee.title(), url, url + "?format=pdf");
+    }
+    String toAgency = url + "?agency=" + Urls.encode(addressee.agency());
+    return new Letter(addressee.title(), toAgency, toAgency + "&format=pdf");
+  }
+}

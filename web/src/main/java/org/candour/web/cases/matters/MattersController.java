@@ -1,0 +1,169 @@
+package org.candour.web.cases.matters;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.cases.matters.MatterRegister;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.pathway.PeriodReportTemplate;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Reason;
+import org.candour.http.MaxBodySize;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+
+/** Lists the registers, shows one, and opens a matter in it. */
+@Path("p/{partnership}/business")
+@Controller
+@RequestScoped
+public class MattersController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock clock;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response registers(@Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return pages.show(
+        "matters/business.vm",
+        Page.of(caller, MenuSection.BUSINESS, "Business"),
+        MattersPage.of(caller, casework.matters().registers(caller.who())));
+  }
+
+  @GET
+  @Path("{register}")
+  public Response register(
+      @PathParam("register") String type,
+      @QueryParam("which") @DefaultValue("open") String which,
+      @QueryParam("page") @DefaultValue("1") String page,
+      @Context SecurityContext security) {
+    MatterRegister register =
+        casework
+            .matters()
+            .register(PageCallerResolver.tenantUser(partnership, security), type)
+            .orElseThrow(NotFoundException::new);
+    int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
+    return pages.show(
+        "matters/register.vm",
+        Page.of(register.caller(), MenuSection.BUSINESS, register.name())
+            .withBreadcrumbs(business()),
+        RegisterPage.of(register, which.equals("all"), number, clock.instant()));
+  }
+
+  @GET
+  @Path("{register}/open")
+  public Response form(
+      @PathParam("register") String id,
+      @QueryParam("period") @DefaultValue("") String period,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    ReviewType type = type(caller, id);
+    return show(200, caller, type, OpenMatterPage.prefilled(type, period), List.of());
+  }
+
+  @POST
+  @Path("{register}/open")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @RateLimited(RateLimit.REFERRAL)
+  public Response open(
+      @PathParam("register") String id,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    ReviewType type = type(caller, id);
+    FormData formData = new FormData(sent);
+    FormAnswers answers = FormAnswers.of(type.referral().asks(), formData);
+    List<FieldError> wrong = new ArrayList<>(answers.errors());
+    wrong.addAll(CommandOptionFields.validate(formData));
+    if (!wrong.isEmpty()) {
+      return show(422, caller, type, formData, wrong);
+    }
+    return OutcomePage.of(
+        casework
+            .matters()
+            .open(caller.who(), id, answers.values(), CommandOptionFields.options(formData)),
+        view ->
+            PeriodReportTemplate.of(type).isPresent()
+                ? PageResponses.redirectTo(
+                    Urls.of("p", partnership, "reports")
+                        + "?reference="
+                        + Urls.encode(view.reference()))
+                : PageResponses.redirectTo(
+                    CaseHeader.url(caller, view.reference()), FlashMessage.MATTER_OPENED),
+        (status, reasons) ->
+            show(
+                status,
+                caller,
+                type,
+                formData,
+                reasons.stream().map(reason -> error(type, reason)).toList()));
+  }
+
+  private static FieldError error(ReviewType type, Reason reason) {
+    return FieldError.of(
+        reason,
+        reason
+            .field()
+            .filter(
+                id -> type.referral().asks().stream().anyMatch(ask -> ask.field().id().equals(id)))
+            .map(FormAnswers.ANSWER::concat)
+            .orElse(""));
+  }
+
+  private static ReviewType type(Caller caller, String id) {
+    return caller
+        .framework()
+        .pathway(id)
+        .filter(ReviewType::isMatter)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private Response show(
+      int status, Caller caller, ReviewType type, FormData formData, List<FieldError> wrong) {
+    OpenMatterPage page = OpenMatterPage.of(caller, type, formData, wrong);
+    return pages.show(
+        status,
+        "matters/open.vm",
+        Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name())
+            .withBreadcrumbs(business(), Link.to(page.register(), page.back()))
+            .failing(!wrong.isEmpty()),
+        page);
+  }
+
+  private Link business() {
+    return Link.to("Business", Urls.of("p", partnership, "business"));
+  }
+}

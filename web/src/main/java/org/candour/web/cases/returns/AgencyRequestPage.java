@@ -1,0 +1,117 @@
+package org.candour.web.cases.returns;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.body.Register;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.text.NameComparator;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
+import org.candour.web.people.organisations.OrganisationFields;
+
+/**
+ * View model of the form on which the business unit requests returns.
+ *
+ * @param step the id of the step that agencies answer; empty if the review asks them for nothing
+ * @param dueDate the policy's due date; empty if it has none
+ * @param waitsFor what has to happen before the request can go out
+ * @param asked the names of the agencies that have been asked already
+ * @param returnQuestions what the agencies will be asked
+ * @param takesDueDate whether the user sets the due date
+ * @param questions the questions of the step that the request completes
+ * @param deadlineAgencies the agencies that can be given a different deadline
+ * @param mailServer whether emails are sent
+ */
+public record AgencyRequestPage(
+    String caseTitle,
+    String action,
+    String cancelUrl,
+    String step,
+    String dueDate,
+    List<String> waitsFor,
+    List<String> asked,
+    List<String> returnQuestions,
+    List<AgencyOption.Group> groups,
+    List<OrganisationFields.Inputs> newOrganisations,
+    boolean takesDueDate,
+    Question.Parts due,
+    List<Question> questions,
+    String message,
+    List<Question.Pick> deadlineAgencies,
+    Question.Parts deadline,
+    String reason,
+    boolean reasonNeeded,
+    boolean mailServer,
+    String key,
+    ErrorSummary errors) {
+
+  static AgencyRequestPage of(
+      CaseView view,
+      AgencyRequestForm request,
+      List<AgencyOption.Group> groups,
+      boolean mailServer,
+      List<FieldError> errors) {
+    RequestTarget target = request.target();
+    FormData form = request.form();
+    Register register = view.framework().register();
+    List<OrganisationFields> slots = request.organisationSlots();
+    return new AgencyRequestPage(
+        CaseHeader.name(view),
+        ReturnUrls.request(view, target.review().review()),
+        CaseHeader.url(view.caller(), view.reference()),
+        target.stepId(),
+        target.dueDate().map(LondonTime::format).orElse(""),
+        target.waitsFor(),
+        target.asked().stream().map(register::agencyName).sorted(NameComparator.UK).toList(),
+        target.step().stream()
+            .flatMap(step -> step.step().asks().stream())
+            .map(question -> question.field().label())
+            .toList(),
+        groups,
+        IntStream.range(0, slots.size())
+            .mapToObj(
+                i ->
+                    slots
+                        .get(i)
+                        .inputs(view.caller().framework(), "new organisation " + (i + 1), errors))
+            .toList(),
+        target.takesDueDate(),
+        Question.Parts.of(AgencyRequestForm.DUE, form),
+        target.questions(request.facts()).stream()
+            .map(question -> Question.of(question, form, errors))
+            .toList(),
+        form.text(AgencyRequestForm.MESSAGE),
+        deadlineAgencies(register, target, groups, form),
+        Question.Parts.of(AgencyRequestForm.DEADLINE, form),
+        form.text(AgencyRequestForm.REASON),
+        errors.stream().anyMatch(FieldError::yields)
+            || !form.text(AgencyRequestForm.REASON).isEmpty(),
+        mailServer,
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(errors));
+  }
+
+  private static List<Question.Pick> deadlineAgencies(
+      Register register, RequestTarget target, List<AgencyOption.Group> groups, FormData form) {
+    Stream<String> outstanding = target.outstanding().stream();
+    Stream<String> notAsked =
+        groups.stream()
+            .flatMap(
+                group -> Stream.concat(group.agency().stream(), group.organisations().stream()))
+            .map(AgencyOption::value);
+    return Stream.concat(outstanding, notAsked)
+        .map(
+            agency ->
+                new Question.Pick(
+                    agency,
+                    register.agencyName(agency),
+                    form.is(AgencyRequestForm.DEADLINE_AGENCY, agency)))
+        .toList();
+  }
+}

@@ -1,0 +1,125 @@
+package org.candour.web.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AcceptsFileUpload;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.imports.ImportFlow;
+import org.candour.web.common.imports.ImportPage;
+
+/** Imports a chronology from a spreadsheet or Word table. */
+@Path(
+    "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/sheet")
+@Controller
+@RequestScoped
+public class ChronologyImportController {
+  private static final String TITLE = "Import a chronology";
+
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @PathParam("review")
+  String review = "";
+
+  @PathParam("step")
+  String step = "";
+
+  @PathParam("agency")
+  String agency = "";
+
+  @GET
+  public Response choose(@Context SecurityContext security) {
+    ReturnView view = open(security);
+    return flow(view, security)
+        .filter(flow -> view.sent().isEmpty())
+        .map(ImportFlow::start)
+        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
+  }
+
+  @POST
+  @AcceptsFileUpload
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response read(
+      MultivaluedMap<String, String> form,
+      @Context HttpServletRequest http,
+      @Context SecurityContext security) {
+    ReturnView view = open(security);
+    return flow(view, security)
+        .map(
+            flow ->
+                flow.submit(
+                    new FormData(form),
+                    UploadedFormFile.of(http),
+                    saved ->
+                        PageResponses.redirectTo(flow.wording().back(), FlashMessage.CHRONOLOGY)))
+        .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
+  }
+
+  private Optional<ImportFlow> flow(ReturnView view, SecurityContext security) {
+    String chronology = ReturnPage.url(view) + ChronologyPage.PATH;
+    ImportPage.Wording wording =
+        new ImportPage.Wording(
+            CaseHeader.name(view.inCase()),
+            TITLE,
+            "Use your own file, with a column for the date and one for what happened. Or start from"
+                + " our spreadsheet, which has any entries that you have already made.",
+            "Up to 5,000 entries. Dates can be written as 14/1/2026, 12 to 14 Jan 2026 or c. March 2025.",
+            chronology + "/workbook",
+            "Save entries",
+            chronology + "/sheet",
+            chronology);
+    return casework
+        .returns()
+        .chronologyImporter(PageCallerResolver.tenantUser(partnership, security), view)
+        .map(
+            importer ->
+                new ImportFlow(importer, wording, (status, page) -> show(status, view, page)));
+  }
+
+  private ReturnView open(SecurityContext security) {
+    return casework
+        .returns()
+        .view(
+            PageCallerResolver.tenantUser(partnership, security),
+            new ReturnLocator(reference, review, step, agency))
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private Response show(int status, ReturnView view, ImportPage page) {
+    return pages.show(
+        status,
+        ImportFlow.TEMPLATE,
+        CaseHeader.subpage(view.inCase(), TITLE).failing(status != 200),
+        page);
+  }
+}

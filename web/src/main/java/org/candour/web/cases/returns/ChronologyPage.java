@@ -1,0 +1,105 @@
+package org.candour.web.cases.returns;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.candour.application.common.request.ListRows;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.GroupSubfield;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Pager;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
+
+/**
+ * View model of the page on which an agency writes its chronology.
+ *
+ * @param was the fingerprint of the entry being edited; empty when adding
+ * @param none the label for answering that there are no entries; empty if that is not allowed
+ */
+public record ChronologyPage(
+    String caseTitle,
+    String agency,
+    String label,
+    String hint,
+    String says,
+    String action,
+    String back,
+    List<String> heads,
+    List<Row> rows,
+    Pager pager,
+    List<Question> asks,
+    String was,
+    String none,
+    String key,
+    ErrorSummary errors) {
+  /** The path below the return's page. */
+  static final String PATH = "/chronology";
+
+  static final String ENTRY = "entry-";
+  private static final int SIZE = 50;
+
+  /** An entry and the URL for editing it. */
+  public record Row(int number, List<String> cells, String href) {}
+
+  static ChronologyPage of(
+      DraftChronology draftChronology,
+      int page,
+      String was,
+      FormData formData,
+      List<FieldError> wrong) {
+    String address = ReturnPage.url(draftChronology.view());
+    ListRows.Page<Row> rows = rows(draftChronology, page, address + PATH);
+    return new ChronologyPage(
+        CaseHeader.name(draftChronology.view().inCase()),
+        draftChronology.view().agencyName(),
+        draftChronology.field().label(),
+        draftChronology.field().hint().orElse(""),
+        draftChronology.summary(),
+        address + PATH,
+        address,
+        draftChronology.field().parts().stream().map(part -> part.field().label()).toList(),
+        was.isEmpty() ? rows.rows() : List.of(),
+        Pager.of(rows, address + PATH + "?page="),
+        draftChronology.field().parts().stream()
+            .map(part -> question(part, formData, wrong))
+            .toList(),
+        was,
+        draftChronology.entries().isEmpty() ? draftChronology.field().none().orElse("") : "",
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+
+  private static ListRows.Page<Row> rows(
+      DraftChronology draftChronology, int page, String address) {
+    List<Map<String, Value>> all = draftChronology.entries();
+    int from = Math.min(all.size(), (page - 1) * SIZE);
+    List<Row> rows = new ArrayList<>();
+    for (int i = from; i < Math.min(all.size(), from + SIZE); i++) {
+      rows.add(new Row(i + 1, cells(draftChronology.field(), all.get(i)), address + "/" + (i + 1)));
+    }
+    return new ListRows.Page<>(rows, page, SIZE, all.size());
+  }
+
+  /** Formats an entry as cells, in the order of the question's columns. */
+  public static List<String> cells(Field field, Map<String, Value> entry) {
+    return field.parts().stream()
+        .map(GroupSubfield::field)
+        .map(part -> Optional.ofNullable(entry.get(part.id())).map(part::words).orElse(""))
+        .toList();
+  }
+
+  private static Question question(GroupSubfield part, FormData formData, List<FieldError> wrong) {
+    boolean day = part.field().id().equals(Chronology.DAY);
+    Question question =
+        Question.of(
+            ENTRY + part.field().id(), part.field(), Optional.empty(), day, formData, wrong);
+    return part.needed() ? question.asRequired() : question;
+  }
+}

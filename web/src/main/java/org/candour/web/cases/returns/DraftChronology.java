@@ -1,0 +1,87 @@
+package org.candour.web.cases.returns;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.proof.ByteString;
+
+/** The chronology of a draft return, which several users may edit concurrently. */
+record DraftChronology(ReturnView view, PathwayQuestion question) {
+  /** The hidden field that holds the version that a page showed. */
+  static final String SEEN = "chronology";
+
+  private static final int FINGERPRINT_LENGTH = 16;
+
+  /** Returns a return's chronology, or empty if none is asked for. */
+  static Optional<DraftChronology> of(ReturnView view) {
+    return view.asks().stream()
+        .filter(question -> question.field().kind() == FieldKind.CHRONOLOGY)
+        .findFirst()
+        .map(question -> new DraftChronology(view, question));
+  }
+
+  static String seenVersion(ReturnView view) {
+    return of(view)
+        .map(
+            draftChronology ->
+                Integer.toString(view.seen().getOrDefault(draftChronology.field().id(), 0)))
+        .orElse("");
+  }
+
+  Field field() {
+    return question.field();
+  }
+
+  private Optional<Value> value() {
+    return Optional.ofNullable(view.answers().get(field().id()));
+  }
+
+  List<Map<String, Value>> entries() {
+    return value()
+        .filter(Value.Rows.class::isInstance)
+        .map(value -> ((Value.Rows) value).rows())
+        .orElse(List.of());
+  }
+
+  /** Summarises how much has been entered. */
+  String summary() {
+    return value().map(value -> field().words(value) + ".").orElse("No entries yet.");
+  }
+
+  /** Returns a hash that identifies an entry even if its position changes. */
+  static String fingerprint(Map<String, Value> entry) {
+    return ByteString.utf8(new Value.Rows(List.of(entry)).toString())
+        .sha256()
+        .hex()
+        .substring(0, FINGERPRINT_LENGTH);
+  }
+
+  /** Finds the entry with the given fingerprint. */
+  Optional<Map<String, Value>> findByFingerprint(String mark) {
+    return entries().stream().filter(entry -> fingerprint(entry).equals(mark)).findFirst();
+  }
+
+  /** Builds the command that saves the changed entries in date order. */
+  ReturnCommand save(UnaryOperator<List<Map<String, Value>>> change) {
+    List<Map<String, Value>> changed = change.apply(new ArrayList<>(entries()));
+    return save(changed.isEmpty() ? new Value.Text("") : Chronology.sorted(changed));
+  }
+
+  ReturnCommand save(Value value) {
+    return new ReturnCommand.SaveReturn(
+        view.at().review(),
+        view.at().step(),
+        view.at().agency(),
+        Map.of(field().id(), value),
+        view.seen());
+  }
+}

@@ -1,0 +1,157 @@
+package org.candour.web.cases.returns;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.RequestReceipt;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.people.InvitationLinkPage;
+
+/**
+ * What the sender of a request or a chase is told: who was emailed, and who was not and why.
+ *
+ * @param complete whether every agency was emailed and can respond
+ * @param links the invitation links to pass on by hand
+ */
+public record RequestConfirmation(
+    String heading,
+    boolean complete,
+    String note,
+    List<Line> lines,
+    List<InvitationLinkPage> links) {
+
+  /**
+   * What happened for one agency.
+   *
+   * @param fix the links that put right what it reports
+   */
+  public record Line(String text, List<Link> fix) {}
+
+  static RequestConfirmation of(
+      RequestReceipt receipt,
+      ReturnRequestCommand command,
+      CaseView view,
+      List<InvitationLinkPage> links) {
+    List<Line> lines =
+        receipt.deliveries().stream()
+            .sorted(Comparator.comparing(RequestReceipt.Delivery::reached))
+            .map(
+                delivery ->
+                    new Line(describe(delivery, receipt), fix(delivery, receipt, command, view)))
+            .toList();
+    return new RequestConfirmation(
+        command instanceof ReturnRequestCommand.ChaseReturns
+            ? chaseHeading(receipt)
+            : requestHeading(receipt),
+        receipt.deliveries().stream().allMatch(RequestReceipt.Delivery::reached)
+            && lines.stream().allMatch(line -> line.fix().isEmpty()),
+        note(receipt),
+        lines,
+        links);
+  }
+
+  private static String requestHeading(RequestReceipt receipt) {
+    int count = receipt.deliveries().size();
+    if (count == 0) {
+      return "Request updated. No emails were sent.";
+    }
+    if (receipt.waiting()) {
+      return agencies(count) + " selected. The request has not gone out yet.";
+    }
+    return "Returns requested from "
+        + agencies(count)
+        + "."
+        + receipt.dueBy().map(day -> " They are due on " + LondonTime.format(day) + ".").orElse("");
+  }
+
+  private static String chaseHeading(RequestReceipt receipt) {
+    long reached = receipt.deliveries().stream().filter(RequestReceipt.Delivery::reached).count();
+    return receipt.emailsSent()
+        ? "Reminder sent to " + agencies(reached) + "."
+        : "Chase recorded for " + agencies(receipt.deliveries().size()) + ".";
+  }
+
+  private static String agencies(long count) {
+    return count + (count == 1 ? " agency" : " agencies");
+  }
+
+  private static String note(RequestReceipt receipt) {
+    if (receipt.deliveries().isEmpty()) {
+      return "Agencies will see the change when they open their return.";
+    }
+    if (receipt.waiting() && !receipt.emailsSent()) {
+      return "Once the earlier steps are complete, contact each agency yourself. This service is not set up to send email.";
+    }
+    if (!receipt.emailsSent()) {
+      return "No emails were sent, because this service is not set up to send email. Contact each agency yourself.";
+    }
+    return receipt.waiting()
+        ? "Contacts will be emailed once the earlier steps are complete."
+        : "Emails go out within 10 minutes, or at 7am to anyone who has chosen a daily summary.";
+  }
+
+  private static String describe(RequestReceipt.Delivery delivery, RequestReceipt receipt) {
+    List<String> known = ReturnRow.contacts(delivery.respondents());
+    String access =
+        delivery.inviteeNeedsAccess()
+            ? " Once the new contact accepts, add them to this case."
+            : "";
+    if (!delivery.reached()) {
+      if (known.isEmpty()) {
+        return delivery.name()
+            + (receipt.emailsSent() && !receipt.waiting()
+                ? " was not emailed because it has no contact."
+                : " has no contact.");
+      }
+      boolean noAddress = receipt.emailsSent() && !receipt.waiting();
+      return delivery.name()
+          + (noAddress ? " was not emailed because there is no email address for " : ": ")
+          + String.join("; ", known)
+          + "."
+          + access;
+    }
+    List<String> sent = new ArrayList<>(delivery.emailed());
+    delivery.mailbox().ifPresent(mailbox -> sent.add("the team mailbox"));
+    return delivery.name()
+        + ":"
+        + (sent.isEmpty() ? "" : " emailed " + Sentence.and(sent) + ".")
+        + (delivery.invited().isEmpty()
+            ? ""
+            : " "
+                + (sent.isEmpty() ? "invited " : "Invited ")
+                + Sentence.and(delivery.invited())
+                + " by email to set up an account.")
+        + (cannotRespond(delivery) ? " It has no contact who can sign in to respond." : "")
+        + access;
+  }
+
+  private static boolean cannotRespond(RequestReceipt.Delivery delivery) {
+    return delivery.respondents().people().isEmpty() && delivery.respondents().invitees().isEmpty();
+  }
+
+  private static List<Link> fix(
+      RequestReceipt.Delivery delivery,
+      RequestReceipt receipt,
+      ReturnRequestCommand command,
+      CaseView view) {
+    if (delivery.inviteeNeedsAccess()) {
+      return List.of(
+          Link.to(
+              "Who can see this case",
+              CaseHeader.url(view.caller(), view.reference()) + "/access"));
+    }
+    boolean needsContact =
+        receipt.emailsSent() ? !delivery.respondents().hasEmailContact() : cannotRespond(delivery);
+    return needsContact && !receipt.waiting()
+        ? List.of(
+            Link.to(
+                "Add a contact for " + delivery.name(),
+                ReturnUrls.chase(view, command.review(), command.step(), delivery.agency())))
+        : List.of();
+  }
+}

@@ -1,0 +1,101 @@
+package org.candour.web.cases.returns;
+
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.candour.domain.criteria.Facts;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.TimeLimitShape;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+
+/**
+ * The step that the request form is about.
+ *
+ * @param step the step that agencies answer; empty if the review has none that applies
+ */
+record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
+  /** Selects the named step, or else the one that is most in need of a request. */
+  static RequestTarget of(ReviewStatus review, String named) {
+    List<StepStatus> steps =
+        review.steps().stream()
+            .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+            .filter(step -> step.state() != StepStatus.State.NOT_ASKED)
+            .toList();
+    return new RequestTarget(
+        review,
+        steps.stream()
+            .filter(step -> step.step().id().equals(named))
+            .findFirst()
+            .or(() -> steps.stream().min(Comparator.comparingInt(step -> rank(review, step)))));
+  }
+
+  private static int rank(ReviewStatus review, StepStatus step) {
+    if (review.openRequestFor(step.step().id()).isPresent()) {
+      return 0;
+    }
+    return switch (step.state()) {
+      case OPEN -> step.step().owner() instanceof Owner.EachInvolvedAgency ? 1 : 2;
+      case MET -> 3;
+      default -> 4;
+    };
+  }
+
+  String stepId() {
+    return step.map(status -> status.step().id()).orElse("");
+  }
+
+  Set<String> asked() {
+    return step.map(StepStatus::agencies).orElse(Set.of());
+  }
+
+  /** Returns a modifiable set of the agencies that were asked and have not answered. */
+  Set<String> outstanding() {
+    Set<String> agencies = new TreeSet<>(asked());
+    step.ifPresent(status -> agencies.removeAll(status.byAgency().keySet()));
+    return agencies;
+  }
+
+  /** Returns the questions of the step that sending the request completes. */
+  List<PathwayQuestion> questions(Facts facts) {
+    return review.openRequestFor(stepId()).stream()
+        .flatMap(status -> status.step().asks().stream())
+        .filter(question -> question.applies("", facts))
+        .toList();
+  }
+
+  /** Returns the policy's due date, ignoring any agency's own. */
+  Optional<LocalDate> dueDate() {
+    return step.stream()
+        .flatMap(status -> status.due().stream())
+        .filter(due -> !due.target() && due.calculation().isPresent())
+        .flatMap(
+            due ->
+                (due.agency().isPresent() ? due.extendedFrom().or(due::day) : due.day()).stream())
+        .min(Comparator.naturalOrder());
+  }
+
+  /** Returns whether the policy leaves the due date to be set case by case. */
+  boolean takesDueDate() {
+    return dueDate().isEmpty()
+        && step.stream()
+            .flatMap(status -> status.step().limits().stream())
+            .anyMatch(limit -> limit.shape() instanceof TimeLimitShape.SetByCase);
+  }
+
+  /** Returns what has to happen before the request can go out; empty if nothing does. */
+  List<String> waitsFor() {
+    return review.openRequestFor(stepId()).isPresent()
+        ? List.of()
+        : step.stream()
+            .filter(status -> status.state() == StepStatus.State.WAITS)
+            .flatMap(status -> status.waitsFor().stream())
+            .map(Reason::says)
+            .toList();
+  }
+}

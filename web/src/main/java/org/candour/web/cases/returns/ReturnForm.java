@@ -1,0 +1,241 @@
+package org.candour.web.cases.returns;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.cases.returns.ReturnView.Saved;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.ProgressEvent;
+import org.candour.domain.pathway.ReviewType;
+import org.candour.domain.rule.Enforcement;
+import org.candour.domain.rule.Reason;
+import org.candour.engine.documents.ReturnContent;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FieldFingerprints;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormMerge;
+
+/**
+ * The form of an agency's return. It is prefilled with the saved draft, and only changes are
+ * written.
+ */
+record ReturnForm(ReturnView view, FormData formData) {
+  static final String OPTION = "option";
+  static final String MANAGER = "manager";
+  static final String REASON = "reason";
+
+  /** The action that sends a return although expected questions are blank. */
+  static final String SEND_INCOMPLETE = "send-incomplete";
+
+  /** Returns the fields of this form. A chronology has its own pages. */
+  List<Field> fields() {
+    return view.questions().stream()
+        .map(PathwayQuestion::field)
+        .filter(field -> field.kind() != FieldKind.CHRONOLOGY && field.kind() != FieldKind.DOCUMENT)
+        .toList();
+  }
+
+  FormMerge revision() {
+    return new FormMerge(FormAnswers.ANSWER, fields(), view.answers(), formData);
+  }
+
+  /**
+   * Returns the options that are sent with the form's answers. The others are complete in
+   * themselves.
+   */
+  List<Option> options() {
+    return view.possibleResponses().stream().filter(o -> !isNilReturn(o)).toList();
+  }
+
+  /** Whether the option is a nil return: it needs no further answers and no approval. */
+  boolean isNilReturn(Option answer) {
+    return view.isReturn() && !view.duty().agreedFirst() && view.duty().needsNoDetails(answer.id());
+  }
+
+  /** Returns the option to send: the only one, or else the one selected now or in the draft. */
+  Optional<String> option() {
+    if (options().size() == 1) {
+      return Optional.of(options().get(0).id());
+    }
+    return Optional.of(formData.text(OPTION))
+        .filter(submitted -> !submitted.isEmpty())
+        .or(view::chosen)
+        .or(() -> view.word().flatMap(ReturnView.Approval::answer))
+        .filter(id -> options().stream().anyMatch(option -> option.id().equals(id)));
+  }
+
+  /** Returns the nil return with this id, if the step has one. */
+  Optional<Option> nilReturn(String id) {
+    return view.duty().answers().stream()
+        .filter(this::isNilReturn)
+        .filter(option -> option.id().equals(id))
+        .findFirst();
+  }
+
+  /** Returns an error for each field that a colleague changed while this form was open. */
+  List<FieldError> concurrentEdits() {
+    return revision()
+        .conflicts(
+            field ->
+                view.saved().stream()
+                    .filter(saved -> saved.field().equals(field.id()))
+                    .map(Saved::by)
+                    .findFirst()
+                    .orElse("A colleague"));
+  }
+
+  List<FieldError> errors() {
+    List<FieldError> wrong = new ArrayList<>(concurrentEdits());
+    wrong.addAll(
+        FormAnswers.read(FormAnswers.ANSWER, revision().editedFields(), formData).errors().stream()
+            .filter(fieldError -> FieldError.messageFor(fieldError.control(), wrong).isEmpty())
+            .toList());
+    return wrong;
+  }
+
+  /** Whether the user has seen the current draft, which is required before sending it. */
+  boolean hasSeenLatest() {
+    String chronology = formData.text(DraftChronology.SEEN);
+    boolean chronologyCurrent =
+        chronology.isEmpty() || chronology.equals(DraftChronology.seenVersion(view));
+    return chronologyCurrent
+        && FieldFingerprints.from(formData)
+            .map(then -> then.equals(FieldFingerprints.of(fields(), view.answers())))
+            .orElse(true);
+  }
+
+  /** Returns the changed answers. A cleared answer is represented by empty text. */
+  private Map<String, Value> changes() {
+    Map<String, Value> changes = new HashMap<>(revision().changes());
+    revision().cleared().stream()
+        .filter(view.answers()::containsKey)
+        .forEach(field -> changes.put(field, new Value.Text("")));
+    return changes;
+  }
+
+  /** Builds the command that saves the changes, or returns empty if there are none. */
+  Optional<ReturnCommand> save() {
+    Map<String, Value> changes = changes();
+    option()
+        .filter(id -> options().size() > 1 && !view.chosen().equals(Optional.of(id)))
+        .ifPresent(id -> changes.put(ReturnView.CHOSEN, new Value.Choice(id)));
+    return changes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ReturnCommand.SaveReturn(
+                view.at().review(), view.at().step(), view.at().agency(), changes, view.seen()));
+  }
+
+  /** Builds the command that sends the whole return. */
+  ReturnCommand send() {
+    return answer(option(), answersToSend());
+  }
+
+  /**
+   * Returns the labels of the blank questions that the policy expects an answer to. Empty while a
+   * compulsory question is blank, because that is refused with its own error.
+   */
+  List<String> blankExpectedQuestions() {
+    Map<String, Value> answers = answersToSend();
+    String chosen = option().orElse("");
+    List<PathwayQuestion> unanswered =
+        view.questions().stream()
+            .filter(ask -> ask.onlyFor().isEmpty() || ask.onlyFor().contains(chosen))
+            .filter(ask -> ask.rule().isPresent() && !ask.isExcusedBy(answers) && !ask.isDocument())
+            .filter(
+                ask ->
+                    ReturnContent.isBlank(
+                        answers.getOrDefault(ask.field().id(), new Value.Text(""))))
+            .toList();
+    boolean refused =
+        unanswered.stream()
+            .map(ask -> ask.rule().orElseThrow().level())
+            .anyMatch(
+                level -> level == Enforcement.REFUSE || level == Enforcement.REFUSE_UNLESS_REASON);
+    return refused ? List.of() : unanswered.stream().map(ask -> ask.field().label()).toList();
+  }
+
+  /** Returns the answers that apply to the selected option. */
+  private Map<String, Value> answersToSend() {
+    Map<String, Value> all = new HashMap<>(view.answers());
+    all.putAll(changes());
+    all.putAll(view.knownAnswers());
+    String chosen = option().orElse("");
+    all.entrySet()
+        .removeIf(
+            answer ->
+                answer.getValue().equals(new Value.Text(""))
+                    || view.asks().stream()
+                        .noneMatch(
+                            question ->
+                                question.field().id().equals(answer.getKey())
+                                    && (question.onlyFor().isEmpty()
+                                        || question.onlyFor().contains(chosen))));
+    return all;
+  }
+
+  /** Builds the command that requests a manager's approval, for use once the changes are saved. */
+  Optional<ReturnCommand> requestApproval() {
+    return formData
+        .person(MANAGER)
+        .map(
+            manager ->
+                new ReturnCommand.AskForWord(
+                    view.at().review(),
+                    view.at().step(),
+                    view.at().agency(),
+                    manager,
+                    option(),
+                    view.seen()));
+  }
+
+  /** Builds the command that hands the return back to its author. */
+  ReturnCommand sendBack() {
+    return new ReturnCommand.HandBackReturn(
+        view.at().review(), view.at().step(), view.at().agency(), formData.text(REASON));
+  }
+
+  /** Builds the command that sends an option with the given answers. */
+  ReturnCommand answer(Optional<String> option, Map<String, Value> answers) {
+    return new ReturnCommand.SendReturn(
+        view.at().review(), view.at().step(), view.at().agency(), option, answers, view.seen());
+  }
+
+  /** Maps a refusal reason from the engine to the field it concerns. */
+  FieldError errors(Reason reason) {
+    String field = reason.field().orElse("");
+    return FieldError.of(
+        reason,
+        view.asks().stream().anyMatch(question -> question.field().id().equals(field))
+            ? FormAnswers.ANSWER + field
+            : field.equals("answer") && options().size() > 1
+                ? OPTION
+                : field.equals(MANAGER) || field.equals(REASON) ? field : "");
+  }
+
+  /**
+   * Whether the engine will refuse the return, so that there is no point in warning of blank
+   * answers.
+   */
+  boolean willBeRefusedAsEmpty(List<FileView> files) {
+    ReturnLocator at = view.at();
+    ProgressEvent.StepDone sent =
+        new ProgressEvent.StepDone(
+            at.review(), at.step(), Optional.of(at.agency()), option(), answersToSend());
+    ReviewType type = view.inCase().assessment().review(at.review()).orElseThrow().type();
+    return files.isEmpty()
+        && ReturnContent.isExpected(sent, view.duty(), type)
+        && !ReturnContent.isPresent(sent, List.of());
+  }
+}

@@ -1,0 +1,340 @@
+package org.candour.web.cases.returns;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.cases.returns.ReturnView.Saved;
+import org.candour.domain.criteria.CaseSubject;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Option;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.DefaultReturnQuestion;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormAnswers;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
+import org.candour.web.common.form.Question.Pick;
+import org.candour.web.reviews.documents.StepDocuments;
+
+/**
+ * View model of the page on which an agency writes its return.
+ *
+ * @param task the name of the task; empty if it is a return
+ * @param unanswered the blank questions to confirm before sending; empty until Send is pressed
+ * @param who the name and date of birth of the person that the request is about
+ * @param readers who will be able to read the return
+ * @param due the deadlines as text; lateness is stated but blocks nothing
+ * @param message the business unit's covering message; empty if there is none
+ * @param colleagues the URL for giving colleagues access; empty if the user may not
+ * @param nilReturns the answers that need no details
+ * @param options the options to choose from when sending; empty if there is only one
+ * @param chronology the requested chronology and its progress; empty if none is requested
+ * @param approval the manager approval needed before sending
+ * @param saved who last saved it, and when; empty until it is saved
+ * @param files the agency's attachments
+ * @param sent what was sent; empty until then
+ * @param withdrawable whether it can still be withdrawn
+ */
+public record ReturnPage(
+    String reference,
+    String task,
+    List<String> unanswered,
+    String who,
+    List<String> readers,
+    String agency,
+    List<String> due,
+    String message,
+    String action,
+    String back,
+    String colleagues,
+    String history,
+    List<Pick> nilReturns,
+    List<Pick> options,
+    List<Section> sections,
+    List<ChronologyLine> chronology,
+    String chronologySeen,
+    ManagerApprovalPanel approval,
+    String shown,
+    String saved,
+    List<FileLine> files,
+    StepDocuments documents,
+    String sent,
+    boolean withdrawable,
+    String key,
+    ErrorSummary errors) {
+
+  /**
+   * A group of questions.
+   *
+   * @param option the only option that they apply to, under which they are shown; otherwise empty
+   * @param heading the options that they apply to; empty if they apply to all
+   */
+  public record Section(String option, String heading, List<Question> questions) {}
+
+  /**
+   * A requested chronology.
+   *
+   * @param option the only option that it applies to; otherwise empty
+   * @param heading the options that it applies to; empty if it applies to all
+   * @param says how much has been entered
+   */
+  public record ChronologyLine(
+      String option, String heading, String label, String hint, String says, String error) {}
+
+  /**
+   * An attachment.
+   *
+   * @param removeUrl the URL at which its uploader can withdraw it; empty for other users
+   */
+  public record FileLine(String name, String href, String by, String removeUrl) {}
+
+  static ReturnPage of(
+      ReturnView view,
+      List<FileView> files,
+      FormData formData,
+      List<FieldError> wrong,
+      Instant now) {
+    ReturnForm form = new ReturnForm(view, formData);
+    String address = CaseHeader.url(view.inCase().caller(), view.at().reference());
+    return new ReturnPage(
+        view.inCase().reference(),
+        view.isReturn() ? "" : view.duty().taskName(),
+        formData.is("do", "send") && wrong.isEmpty() ? form.blankExpectedQuestions() : List.of(),
+        CaseSubject.of(view.inCase().assessment().facts()).words(),
+        view.readers(),
+        view.agencyName(),
+        dueDates(view.status().due(), now),
+        view.words().orElse(""),
+        url(view),
+        address,
+        view.inCase().accessManagement().canManage() ? address + "/access" : "",
+        address + "/history",
+        view.duty().answers().stream()
+            .filter(form::isNilReturn)
+            .map(o -> new Pick(o.id(), o.label(), false))
+            .toList(),
+        form.options().size() < 2
+            ? List.of()
+            : form.options().stream()
+                .map(o -> new Pick(o.id(), o.label(), form.option().equals(Optional.of(o.id()))))
+                .toList(),
+        sections(form, wrong),
+        DraftChronology.of(view)
+            .map(draftChronology -> chronology(draftChronology, form, wrong))
+            .stream()
+            .toList(),
+        DraftChronology.seenVersion(view),
+        ManagerApprovalPanel.of(form),
+        form.revision().shown(),
+        saved(view),
+        files.stream()
+            .map(
+                file ->
+                    new FileLine(
+                        file.name(),
+                        file.state() == FileView.State.OPENS
+                            ? address + Urls.of("files", file.id())
+                            : "",
+                        file.by(),
+                        withdrawUrl(view, file, address)))
+            .toList(),
+        StepDocuments.of(
+            view.inCase(),
+            view.at().review(),
+            view.at().step(),
+            List.of(view.at().agency()),
+            url(view),
+            wrong),
+        view.sent().map(sent -> sent(view, sent)).orElse(""),
+        view.sent().filter(sent -> sent.read().isEmpty()).isPresent(),
+        UUID.randomUUID().toString(),
+        ErrorSummary.of(wrong));
+  }
+
+  private static String withdrawUrl(ReturnView view, FileView file, String address) {
+    boolean own =
+        view.inCase().history().stream()
+            .filter(entry -> entry.place() == file.place())
+            .anyMatch(
+                entry ->
+                    entry.metadata().by().person().equals(view.inCase().caller().who().person()));
+    return own ? address + "/history/" + file.place() + "/correct?field=withdrawn" : "";
+  }
+
+  /** Returns the URL of an agency's return. */
+  static String url(ReturnView view) {
+    return CaseHeader.stepsUrl(
+            CaseHeader.url(view.inCase().caller(), view.at().reference()), view.at().review())
+        + Urls.of(view.at().step(), "return", view.at().agency());
+  }
+
+  /** Returns the URL for attaching files to the return. */
+  static String files(ReturnView view) {
+    ReturnLocator locator = view.at();
+    return CaseHeader.url(view.inCase().caller(), locator.reference())
+        + "/files?to="
+        + Urls.encode(locator.review() + "/" + locator.step() + "/" + locator.agency())
+        + "#attach";
+  }
+
+  /** A deadline without a date is mentioned only if no other has one. */
+  private static List<String> dueDates(List<StepDeadline> deadlines, Instant now) {
+    boolean anyDated = deadlines.stream().anyMatch(due -> due.day().isPresent());
+    return deadlines.stream()
+        .filter(due -> !anyDated || due.day().isPresent())
+        .map(due -> due(due, now))
+        .distinct()
+        .toList();
+  }
+
+  private static String due(StepDeadline due, Instant now) {
+    return due.day()
+        .map(LondonTime::format)
+        .map(
+            day ->
+                due.late(now)
+                    .map(
+                        late ->
+                            "It was due on "
+                                + day
+                                + " and is "
+                                + late
+                                + " overdue. Please send it now.")
+                    .orElse("Due by " + day + "."))
+        .orElse("No due date has been set. Please send it as soon as you can.");
+  }
+
+  private static String saved(ReturnView view) {
+    return view.saved().stream()
+        .max(Comparator.comparing(Saved::at))
+        .map(last -> "Last saved by " + last.by() + " on " + LondonTime.format(last.at()) + ".")
+        .orElse("");
+  }
+
+  private static String sent(ReturnView view, ReturnView.Sent sent) {
+    boolean chosen =
+        view.status().step() instanceof Step.Obligation duty && !duty.answers().isEmpty();
+    return (chosen ? "“" + sent.answer() + "”" : "The return")
+        + " was sent by "
+        + sent.by()
+        + " on "
+        + sent.when().words()
+        + "."
+        + sent.read()
+            .map(at -> " The decision-makers first read it on " + LondonTime.format(at) + ".")
+            .orElse("");
+  }
+
+  /** Groups the questions by option, starting with those that apply to all options. */
+  private static List<Section> sections(ReturnForm form, List<FieldError> wrong) {
+    FormData shown = form.revision().forRedisplay();
+    Map<Set<String>, List<Question>> by = new LinkedHashMap<>();
+    by.put(Set.of(), new ArrayList<>());
+    for (PathwayQuestion question : form.view().questions()) {
+      if (!form.fields().contains(question.field())) {
+        continue;
+      }
+      Set<String> only = form.options().size() < 2 ? Set.of() : question.onlyFor();
+      by.computeIfAbsent(only, none -> new ArrayList<>())
+          .add(
+              question(question, form.view().isReturn(), shown, wrong)
+                  .titled(entryTitles(question, form.view())));
+    }
+    return by.entrySet().stream()
+        .filter(group -> !group.getValue().isEmpty())
+        .map(
+            group ->
+                new Section(
+                    soleOption(group.getKey(), form),
+                    heading(group.getKey(), form.options()),
+                    group.getValue()))
+        .toList();
+  }
+
+  /**
+   * Returns the text of each entry that a repeating question answers, such as an audit's questions.
+   */
+  private static List<String> entryTitles(PathwayQuestion question, ReturnView view) {
+    return question.each().stream()
+        .flatMap(
+            fact ->
+                view.inCase().assessment().facts().of(fact.id()).open() instanceof Value.Rows rows
+                    ? rows.rows().stream()
+                        .map(
+                            row ->
+                                row.size() == 1
+                                    ? row.values().iterator().next().words()
+                                    : fact.words(row))
+                    : Stream.<String>empty())
+        .toList();
+  }
+
+  /** A required question is marked as such, without the rule that requires it. */
+  private static Question question(
+      PathwayQuestion pathwayQuestion, boolean isReturn, FormData form, List<FieldError> errors) {
+    Question question =
+        Question.of(
+            FormAnswers.ANSWER + pathwayQuestion.field().id(),
+            isReturn
+                ? pathwayQuestion.field()
+                : DefaultReturnQuestion.forTask(pathwayQuestion.field()),
+            Optional.empty(),
+            Question.offersNotKnown(pathwayQuestion),
+            form,
+            errors);
+    return pathwayQuestion.rule().isPresent() ? question.asRequired() : question;
+  }
+
+  private static ChronologyLine chronology(
+      DraftChronology draftChronology, ReturnForm form, List<FieldError> wrong) {
+    return new ChronologyLine(
+        soleOption(draftChronology.question().onlyFor(), form),
+        form.options().size() < 2
+            ? ""
+            : heading(draftChronology.question().onlyFor(), form.options()),
+        draftChronology.field().label()
+            + (draftChronology.question().rule().isEmpty() && !form.fields().isEmpty()
+                ? " (optional)"
+                : ""),
+        draftChronology.field().hint().orElse(""),
+        draftChronology.summary(),
+        FieldError.messageFor(FormAnswers.ANSWER + draftChronology.field().id(), wrong));
+  }
+
+  private static String soleOption(Set<String> only, ReturnForm form) {
+    List<String> options = form.options().stream().map(Option::id).filter(only::contains).toList();
+    return form.options().size() > 1 && options.size() == 1 ? options.get(0) : "";
+  }
+
+  /** Returns whether any question is shown under this option. */
+  public boolean hasQuestionsFor(String option) {
+    return sections.stream().anyMatch(section -> section.option().equals(option))
+        || chronology.stream().anyMatch(line -> line.option().equals(option));
+  }
+
+  private static String heading(Set<String> only, List<Option> options) {
+    return only.isEmpty()
+        ? ""
+        : options.stream()
+            .filter(o -> only.contains(o.id()))
+            .map(o -> "“" + o.label() + "”")
+            .collect(Collectors.joining(" or ", "If you selected ", ""));
+  }
+}

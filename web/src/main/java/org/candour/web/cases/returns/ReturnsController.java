@@ -1,0 +1,40 @@
+package org.candour.web.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.jspecify.annotations.Nullable;
+
+/** The Returns tab of a case, for the users who read a review in full. */
+@Path("p/{partnership}/cases/{reference}/returns")
+@Controller
+@RequestScoped
+public class ReturnsController {
+  @Inject PageCallerResolver callers;
+  @Inject ReturnsTab tab;
+
+  @GET
+  public Response show(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    CaseView view = callers.openCase(partnership, reference, security);
+    return view.isLimited() || !view.toDeclare().isEmpty()
+        ? PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()))
+        : tab.show(view, Optional.empty(), FlashMessage.textFor(done));
+  }
+}

@@ -1,0 +1,45 @@
+package org.candour.web.cases.returns;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.core.Response;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.admin.SandboxId;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.PageResponses;
+import org.eclipse.microprofile.config.Config;
+
+/** Renders the Returns tab, which is also the answer to a request or a chase. */
+@ApplicationScoped
+public class ReturnsTab {
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+  @Inject Config config;
+
+  /** Returns whether this user's partnership sends emails. A practice area never does. */
+  public boolean sendsEmail(Caller caller) {
+    return config.getOptionalValue("candour.mail.host", String.class).isPresent()
+        && !SandboxId.isSandbox(caller.who().partnership());
+  }
+
+  Response show(CaseView view, Optional<RequestConfirmation> confirmation, String banner) {
+    TenantUser user = view.caller().who();
+    boolean businessUnit = view.caller().inBusinessUnit();
+    return pages.show(
+        "returns/returns.vm",
+        CaseHeader.page(view.caller(), "Returns: " + view.reference()).withBanner(banner),
+        new ReturnsPageBuilder(
+                view,
+                businessUnit
+                    ? casework.returnRequests().respondents(user, view.reference())
+                    : Map.of(),
+                businessUnit ? casework.returns().lastEmailed(user, view.reference()) : Map.of(),
+                sendsEmail(view.caller()))
+            .build(confirmation));
+  }
+}

@@ -1,0 +1,90 @@
+package org.candour.web.cases.returns;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.ReadKind;
+import org.candour.domain.criteria.Value;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Pager;
+
+/** Shows the chronology submitted with an entry, to any user who may read that entry. */
+@Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology")
+@Controller
+@RequestScoped
+public class SentChronologyController {
+  private static final int SIZE = 250;
+
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  /** View model of one page of the chronology. */
+  public record SentPage(
+      CaseHeader head,
+      String label,
+      String from,
+      String says,
+      String workbook,
+      List<String> heads,
+      List<List<String>> rows,
+      Pager pager) {}
+
+  @GET
+  public Response show(
+      @PathParam("partnership") String partnership,
+      @PathParam("reference") String reference,
+      @PathParam("place") long place,
+      @QueryParam("page") @DefaultValue("1") int page,
+      @Context SecurityContext security) {
+    CaseView view = callers.openCase(partnership, reference, ReadKind.HISTORY, security);
+    String address = CaseHeader.url(view.caller(), reference);
+    if (!view.toDeclare().isEmpty()) {
+      return PageResponses.redirectTo(address + "/declare");
+    }
+    return SentChronology.at(view, place)
+        .map(
+            sentChronology ->
+                pages.show(
+                    "returns/sent.vm",
+                    CaseHeader.subpage(view, sentChronology.field().label()),
+                    page(
+                        sentChronology,
+                        Math.max(1, page),
+                        address + "/history/" + place + "/chronology")))
+        .orElseGet(() -> PageResponses.redirectTo(address + "/history"));
+  }
+
+  private static SentPage page(SentChronology sentChronology, int page, String address) {
+    List<Map<String, Value>> all = sentChronology.entries();
+    int from = Math.min(all.size(), (page - 1) * SIZE);
+    List<List<String>> rows =
+        all.subList(from, Math.min(all.size(), from + SIZE)).stream()
+            .map(entry -> ChronologyPage.cells(sentChronology.field(), entry))
+            .toList();
+    return new SentPage(
+        CaseHeader.of(sentChronology.view(), "/history"),
+        sentChronology.field().label(),
+        sentChronology.view().words().title(sentChronology.entry())
+            + ", "
+            + sentChronology.entry().metadata().happened().words(),
+        sentChronology.field().words(sentChronology.value()),
+        address + "/workbook",
+        sentChronology.field().parts().stream().map(part -> part.field().label()).toList(),
+        rows,
+        Pager.of(new ListRows.Page<>(rows, page, SIZE, all.size()), address + "?page="));
+  }
+}

@@ -1,0 +1,122 @@
+package org.candour.web.common.disclosure;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.DisclosureCommand;
+import org.candour.application.common.disclosure.ReferredText;
+import org.candour.application.common.request.Caller;
+import org.candour.domain.time.LondonTime;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.jspecify.annotations.Nullable;
+
+/** The business unit's list of shared text that may identify a person. */
+@Path("p/{partnership}/text-to-check")
+@Controller
+@RequestScoped
+public class ReferredTextController {
+  private static final String TITLE = "Shared text to check";
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** View model of the list. */
+  public record ListPage(String base, List<ReferredText> texts, ErrorSummary errors) {
+    public String day(ReferredText text) {
+      return LondonTime.format(text.day());
+    }
+
+    /** Returns the page that shows the text. */
+    public String source(ReferredText text) {
+      if (text.record().isPresent()) {
+        return base
+            + Urls.of("cases", text.record().get(), "history")
+            + "#entry-"
+            + text.task().place();
+      }
+      return base
+          + text.meeting()
+              .map(id -> Urls.of("meetings", text.task().body(), id))
+              .orElse("/meetings");
+    }
+
+    /** Returns the page on which it is erased. */
+    public String erasure(ReferredText text) {
+      return base
+          + text.record()
+              .map(reference -> Urls.of("cases", reference))
+              .or(() -> text.meeting().map(id -> Urls.of("meetings", text.task().body(), id)))
+              .orElse("/retention")
+          + "/erasure";
+    }
+  }
+
+  @GET
+  public Response list(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    return show(200, callers.requireCaller(partnership, security), List.of(), done);
+  }
+
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response confirm(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData form = new FormData(sent);
+    return OutcomePage.of(
+        casework
+            .referredTexts()
+            .confirm(
+                caller.who(),
+                new DisclosureCommand.ConfirmMatches(form.text("item"), form.text("reason")),
+                CommandOptions.now()),
+        id ->
+            PageResponses.redirectTo(
+                Urls.of("p", partnership, "text-to-check"), FlashMessage.RECORDED),
+        (status, reasons) ->
+            show(
+                status,
+                caller,
+                reasons.stream().map(reason -> FieldError.of(reason, "")).toList(),
+                null));
+  }
+
+  private Response show(int status, Caller caller, List<FieldError> errors, @Nullable String done) {
+    List<ReferredText> texts =
+        casework.referredTexts().list(caller.who()).orElseThrow(NotFoundException::new);
+    return pages.show(
+        status,
+        "disclosure/list.vm",
+        Page.of(caller, MenuSection.WORK, TITLE)
+            .withBanner(FlashMessage.textFor(done))
+            .failing(!errors.isEmpty()),
+        new ListPage(Urls.of("p", partnership), texts, ErrorSummary.of(errors)));
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.web.common.form;
+
+import java.util.List;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.rule.Rule;
+import org.candour.web.common.ReasonView;
+
+/**
+ * One line of an error summary.
+ *
+ * @param control the form field name; empty if the error concerns no field
+ * @param yields whether the user can override it by giving a reason
+ * @param ruleSays the text of its rule; empty if it is not based on a rule
+ */
+public record FieldError(String control, ReasonView reason, boolean yields, String ruleSays) {
+  /** Creates an error for invalid input. */
+  public static FieldError input(String control, String says) {
+    return new FieldError(control, new ReasonView(says, "", "", "", ""), false, "");
+  }
+
+  /** Creates an error on a control from an engine refusal reason. */
+  public static FieldError of(Reason reason, String control) {
+    return new FieldError(
+        control,
+        ReasonView.of(reason),
+        ReasonView.isOverridable(reason),
+        reason.rule().map(Rule::says).orElse(""));
+  }
+
+  /** Returns a copy that the user can override by giving a reason. */
+  FieldError askingForReason() {
+    return new FieldError(
+        control,
+        reason.withRemedy("Change your answer, or give a reason for not following the procedure."),
+        true,
+        ruleSays);
+  }
+
+  /** Returns the error message for a control, or empty if it has none. */
+  public static String messageFor(String control, List<FieldError> all) {
+    return all.stream()
+        .filter(w -> w.control().equals(control))
+        .findFirst()
+        .map(w -> w.message(all))
+        .orElse("");
+  }
+
+  /** Returns the message, omitting the rule's text if the rule concerns several fields. */
+  String message(List<FieldError> all) {
+    String rule = reason.rule();
+    boolean several =
+        !rule.isEmpty() && all.stream().filter(w -> w.reason().rule().equals(rule)).count() > 1;
+    String rest = several ? reason.says().replace(ruleSays, "").strip() : "";
+    return rest.isEmpty() ? reason.says() : rest;
+  }
+}

@@ -1,0 +1,20 @@
+package org.candour.web.common.form;
+
+import org.candour.application.cases.CaseView;
+
+/** Finds who last recorded a fact of a case. */
+public record LastEditor(CaseView view) {
+  /** Returns that user's name, capitalised to start a sentence. */
+  public String on(String fact) {
+    return view.history().stream()
+        .filter(entry -> entry.what().answers().containsKey(fact))
+        .reduce((earlier, later) -> later)
+        .map(entry -> entry.metadata().by().person())
+        .map(
+            person ->
+                person.equals(view.caller().who().person())
+                    ? "You"
+                    : view.names().getOrDefault(person.value(), "Another user"))
+        .orElse("Another user");
+  }
+}

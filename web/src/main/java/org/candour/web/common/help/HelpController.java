@@ -1,0 +1,34 @@
+package org.candour.web.common.help;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.PublicPage;
+
+/** Serves the user guide. It holds no partnership's data, so it needs no sign-in. */
+@Path("help")
+@Controller
+@RequestScoped
+@PublicPage
+public class HelpController {
+  @Inject PageResponses pages;
+
+  @GET
+  public Response index() {
+    return topic(HelpPage.INDEX);
+  }
+
+  @GET
+  @Path("{guide}")
+  public Response topic(@PathParam("guide") String topic) {
+    HelpPage help = HelpPage.of(topic).orElseThrow(NotFoundException::new);
+    return pages.show("help/help.vm", Page.plain(help.title()), help);
+  }
+}

@@ -1,5 +1,0 @@
-/** The Documents tab of a case: its reports, packs, papers, letters and files. */
-@NullMarked
-package org.candour.web.documents;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Pages for the family, the genogram and the merged chronology of a case. */
-@NullMarked
-package org.candour.web.family;
-
-import org.jspecify.annotations.NullMarked;

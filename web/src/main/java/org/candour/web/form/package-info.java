@@ -1,8 +1,0 @@
-/**
- * Renders a framework's questions as form fields, and parses submitted forms into values. Depends
- * on the shared web helpers and the core.
- */
-@NullMarked
-package org.candour.web.form;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The user guide, served from the same Markdown files that the repository shows. */
-@NullMarked
-package org.candour.web.help;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The pages for findings, bulletins, learning events, courses and surveys. */
-@NullMarked
-package org.candour.web.learning;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The page for email preferences and failed deliveries. Depends on the shared web and form helpers
- * and on the application layer.
- */
-@NullMarked
-package org.candour.web.mail;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The Business pages: the registers of matters, and opening one. */
-@NullMarked
-package org.candour.web.matters;
-
-import org.jspecify.annotations.NullMarked;

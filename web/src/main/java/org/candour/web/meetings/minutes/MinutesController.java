@@ -1,0 +1,224 @@
+package org.candour.web.meetings.minutes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.MinutesCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Shows, edits, sends and confirms the minutes of a meeting. */
+@Path("p/{partnership}/meetings/{body}/{meeting}/minutes")
+@Controller
+@RequestScoped
+public class MinutesController {
+  private static final String TEXT = "text";
+
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @GET
+  public Response newest(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    return show(200, Optional.empty(), security, FormData.empty(), List.of(), done);
+  }
+
+  @GET
+  @Path("versions/{version: [0-9]{1,6}}")
+  public Response version(@PathParam("version") int version, @Context SecurityContext security) {
+    return show(200, Optional.of(version), security, FormData.empty(), List.of(), null);
+  }
+
+  private Response show(
+      int status,
+      Optional<Integer> version,
+      SecurityContext security,
+      FormData formData,
+      List<FieldError> wrong,
+      @Nullable String done) {
+    MinutesView view = open(version, security);
+    return pages.show(
+        status,
+        "minutes/minutes.vm",
+        MinutesPage.layout(view, MinutesPaper.title(view))
+            .failing(!wrong.isEmpty())
+            .withBanner(FlashMessage.textFor(done)),
+        MinutesPage.of(view, formData, wrong));
+  }
+
+  /** Sends, confirms or returns the minutes, according to the {@code do} field. */
+  @POST
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response act(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+    open(Optional.empty(), security);
+    FormData formData = new FormData(form);
+    boolean sends = formData.is("do", "send");
+    boolean confirms = formData.is("do", "confirm");
+    MinutesCommand command =
+        sends
+            ? new MinutesCommand.SendMinutes(formData.person("chair"))
+            : new MinutesCommand.AnswerMinutes(
+                place(formData), confirms, confirms ? "" : formData.text("reason"));
+    return OutcomePage.of(
+        execute(security, formData, command),
+        view ->
+            PageResponses.redirectTo(
+                MinutesPage.address(view),
+                sends
+                    ? FlashMessage.MINUTES_SENT
+                    : confirms ? FlashMessage.MINUTES_CONFIRMED : FlashMessage.MINUTES_RETURNED),
+        (status, reasons) ->
+            show(
+                status,
+                Optional.empty(),
+                security,
+                formData,
+                reasons.stream()
+                    .map(
+                        reason ->
+                            FieldError.of(
+                                reason, reason.field().filter("reason"::equals).orElse("")))
+                    .toList(),
+                null));
+  }
+
+  private static long place(FormData formData) {
+    String place = formData.text("place");
+    return place.matches("[0-9]{1,18}") ? Long.parseLong(place) : 0;
+  }
+
+  /**
+   * Shows the form for adding notes to a section, alongside the text generated from the journal.
+   */
+  @GET
+  @Path("parts/{part}")
+  public Response part(@PathParam("part") String part, @Context SecurityContext security) {
+    MinutesView view = draft(security);
+    MinutesPart minutesPart = part(view, part);
+    return part(200, view, minutesPart, minutesPart.text(), "", List.of());
+  }
+
+  @POST
+  @Path("parts/{part}")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response write(
+      @PathParam("part") String part,
+      MultivaluedMap<String, String> form,
+      @Context SecurityContext security) {
+    FormData formData = new FormData(form);
+    part(draft(security), part);
+    Outcome<MinutesView> outcome =
+        execute(
+            security,
+            formData,
+            new MinutesCommand.WriteMinutes(part, formData.text(TEXT), formData.text("seen")));
+    return OutcomePage.of(
+        outcome,
+        view -> PageResponses.redirectTo(MinutesPage.address(view), FlashMessage.MINUTES_WRITTEN),
+        (status, reasons) -> {
+          MinutesView view = draft(security);
+          MinutesPart now = part(view, part);
+          return part(
+              status,
+              view,
+              now,
+              formData.text(TEXT),
+              outcome instanceof Outcome.Changed<MinutesView> ? now.text() : "",
+              reasons.stream().map(reason -> FieldError.of(reason, TEXT)).toList());
+        });
+  }
+
+  private Response part(
+      int status,
+      MinutesView view,
+      MinutesPart part,
+      String text,
+      String meanwhile,
+      List<FieldError> wrong) {
+    String address = MinutesPage.address(view);
+    return pages.show(
+        status,
+        "minutes/part.vm",
+        MinutesPage.layout(view, "Notes: " + part.title()).failing(!wrong.isEmpty()),
+        new MinutesPartPage(
+            MinutesPaper.title(view),
+            MinutesPage.part(part, view, address),
+            address + Urls.of("parts", part.id()),
+            MinutesPage.version(address, view.version()),
+            text,
+            part.versionTag(),
+            meanwhile,
+            FieldError.messageFor(TEXT, wrong),
+            ErrorSummary.of(wrong)));
+  }
+
+  private static MinutesPart part(MinutesView view, String id) {
+    return view.part(id).orElseThrow(NotFoundException::new);
+  }
+
+  /** Loads the draft version, responding with 404 if the user may not edit it. */
+  private MinutesView draft(SecurityContext security) {
+    MinutesView newest = open(Optional.empty(), security);
+    MinutesView view =
+        newest.writes() ? newest : open(Optional.of(newest.confirmed() + 1), security);
+    if (!view.writes()) {
+      throw new NotFoundException();
+    }
+    return view;
+  }
+
+  private MinutesView open(Optional<Integer> version, SecurityContext security) {
+    return casework
+        .minutes()
+        .view(PageCallerResolver.tenantUser(partnership, security), body, meeting, version)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private Outcome<MinutesView> execute(
+      SecurityContext security, FormData formData, MinutesCommand command) {
+    return casework
+        .minutes()
+        .execute(
+            PageCallerResolver.tenantUser(partnership, security),
+            body,
+            meeting,
+            command,
+            CommandOptions.now().confirmingMatches(formData.matchReason()));
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.web.meetings.minutes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.document.pdf.GeneratedPaper;
+import org.candour.http.DownloadResponses;
+import org.candour.http.Heavy;
+import org.candour.web.common.PageCallerResolver;
+
+/** Downloads minutes as PDF or Word. It renders no page, so it is not an MVC controller. */
+@Path(
+    "p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/{form:"
+        + " pdf|word}")
+@RequestScoped
+public class MinutesDownload {
+  @Inject Casework casework;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @PathParam("version")
+  int version;
+
+  /** Returns the parts of the minutes that the caller may read. */
+  @GET
+  @Heavy
+  public Response file(@PathParam("form") String form, @Context SecurityContext security) {
+    GeneratedPaper paper =
+        casework
+            .minutes()
+            .view(
+                PageCallerResolver.tenantUser(partnership, security),
+                body,
+                meeting,
+                Optional.of(version))
+            .map(MinutesPaper::of)
+            .orElseThrow(NotFoundException::new);
+    return form.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper);
+  }
+}

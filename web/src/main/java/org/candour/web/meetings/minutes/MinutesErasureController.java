@@ -1,0 +1,109 @@
+package org.candour.web.meetings.minutes;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.form.FormData;
+import org.candour.web.records.erasure.AbstractErasureController;
+import org.candour.web.records.erasure.ErasureForm;
+import org.candour.web.records.erasure.ErasureForm.Answer;
+import org.candour.web.records.erasure.ErasureForm.Subject;
+
+/**
+ * Erases notes from minutes that have been sent. Text generated from the journal is erased at its
+ * source.
+ */
+@Path("p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/erase")
+@Controller
+@RequestScoped
+public class MinutesErasureController extends AbstractErasureController<MinutesView> {
+  @PathParam("body")
+  String body = "";
+
+  @PathParam("meeting")
+  String meeting = "";
+
+  @PathParam("version")
+  int version;
+
+  @Override
+  protected MinutesView open(SecurityContext security) {
+    return casework
+        .minutes()
+        .view(
+            PageCallerResolver.tenantUser(partnership, security),
+            body,
+            meeting,
+            Optional.of(version))
+        .filter(MinutesView::erases)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  @Override
+  protected Caller caller(MinutesView view) {
+    return view.caller();
+  }
+
+  @Override
+  protected ErasureScope scope() {
+    return new ErasureScope.Meeting(body, meeting);
+  }
+
+  @Override
+  protected Page layout(MinutesView view) {
+    return MinutesPage.layout(view, "Erase notes");
+  }
+
+  @Override
+  protected Outcome<?> erase(
+      MinutesView view, ErasureCommand.Erase command, CommandOptions options) {
+    return casework.meetings().execute(view.caller().who(), body, meeting, command, options);
+  }
+
+  @Override
+  protected String returnUrl(MinutesView view, ErasureForm form) {
+    return MinutesPage.address(view);
+  }
+
+  @Override
+  protected ErasureForm buildForm(MinutesView view, FormData formData) {
+    MinutesView.Sending sent = view.sent().orElseThrow(NotFoundException::new);
+    String address = MinutesPage.version(MinutesPage.address(view), view.version());
+    return new ErasureForm(
+        new Subject(
+            view.bodyName(),
+            sent.place(),
+            MinutesPaper.title(view),
+            "Sent on " + LondonTime.format(sent.at()),
+            "The attendance and decisions are kept.",
+            "To fix a mistake, correct the minutes instead.",
+            address + "/erase",
+            address,
+            ""),
+        answers(view, sent.place()),
+        formData);
+  }
+
+  private static List<Answer> answers(MinutesView view, long place) {
+    return view.parts().stream()
+        .filter(MinutesPart::kept)
+        .map(part -> new Answer(place, part.id(), part.title(), part.text()))
+        .toList();
+  }
+}

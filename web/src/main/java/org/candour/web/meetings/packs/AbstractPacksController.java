@@ -1,0 +1,138 @@
+package org.candour.web.meetings.packs;
+
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.packs.PackListView;
+import org.candour.application.meetings.packs.PackService;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
+import org.candour.domain.rule.Reason;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Base controller that lists, creates and shows the packs of a meeting or a review. */
+@Controller
+public abstract class AbstractPacksController {
+  @Inject PackService packs;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  abstract PackTarget target();
+
+  @GET
+  @Heavy
+  public Response list(@Context SecurityContext security) {
+    return listPage(200, user(security), List.of());
+  }
+
+  /** Starts building a pack and redirects to it. */
+  @POST
+  @Heavy
+  public Response make(@Context SecurityContext security) {
+    TenantUser user = user(security);
+    return OutcomePage.of(
+        packs.make(user, target()),
+        view ->
+            PageResponses.redirectTo(
+                PackPageLayout.of(view.caller(), target(), view.inCase(), view.atMeeting(), "")
+                        .address()
+                    + "/"
+                    + view.packs().size()),
+        (status, reasons) -> listPage(status, user, reasons));
+  }
+
+  @GET
+  @Path("{number: [0-9]{1,6}}")
+  @Heavy
+  public Response show(
+      @PathParam("number") int number,
+      @QueryParam("done") @Nullable String done,
+      @QueryParam("progress") boolean progress,
+      @Context SecurityContext security) {
+    PackView view =
+        packs.view(user(security), target(), number).orElseThrow(NotFoundException::new);
+    PackPageLayout layout = layout(view);
+    return layout.declareFirst().isEmpty()
+        ? pages.show(
+            "packs/pack.vm",
+            layout.page().withBanner(FlashMessage.textFor(done)),
+            PackPage.of(view, layout, progress, isUnsent(view, layout)))
+        : PageResponses.redirectTo(
+            DeclarationLinks.url(
+                view.caller(), layout.declareFirst(), layout.address() + "/" + number));
+  }
+
+  private boolean isUnsent(PackView view, PackPageLayout layout) {
+    return layout.canSend()
+        && target() instanceof PackTarget.OfMeeting meeting
+        && packs.status(view.caller().who(), meeting).sent().isEmpty();
+  }
+
+  /** Saves a private note or requests the PDF, according to the {@code do} field. */
+  @POST
+  @Path("{number: [0-9]{1,6}}")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  @Heavy
+  public Response act(
+      @PathParam("number") int number,
+      MultivaluedMap<String, String> form,
+      @Context SecurityContext security) {
+    TenantUser user = user(security);
+    FormData formData = new FormData(form);
+    boolean note = formData.is("do", "note");
+    if (formData.text("note").replace("\r\n", "\n").length() > PackService.MAX_NOTE_LENGTH) {
+      throw new BadRequestException(); // The page's field enforces the same limit.
+    }
+    PackView view =
+        (note
+                ? packs.note(user, target(), number, formData.text("part"), formData.text("note"))
+                : packs.requestPdf(user, target(), number))
+            .orElseThrow(NotFoundException::new);
+    String address = layout(view).address() + "/" + number;
+    return note
+        ? PageResponses.redirectTo(address, FlashMessage.NOTED)
+        : PageResponses.redirectTo(address + "?progress=true");
+  }
+
+  private Response listPage(int status, TenantUser user, List<Reason> refusals) {
+    PackListView view = packs.list(user, target()).orElseThrow(NotFoundException::new);
+    PackPageLayout layout =
+        PackPageLayout.of(view.caller(), view.of(), view.inCase(), view.atMeeting(), "Packs");
+    return layout.declareFirst().isEmpty()
+        ? pages.show(status, "packs/packs.vm", layout.page(), PacksPage.of(view, layout, refusals))
+        : PageResponses.redirectTo(
+            DeclarationLinks.url(view.caller(), layout.declareFirst(), layout.address()));
+  }
+
+  private static PackPageLayout layout(PackView view) {
+    return PackPageLayout.of(
+        view.caller(), view.of(), view.inCase(), view.atMeeting(), PacksPage.name(view.number()));
+  }
+
+  private TenantUser user(SecurityContext security) {
+    return PageCallerResolver.tenantUser(partnership, security);
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * Pages for a meeting's minutes: reading, writing each section, sending, confirming and downloading
- * them.
- */
-@NullMarked
-package org.candour.web.minutes;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Pages for the directory of named organisations and their contacts. */
-@NullMarked
-package org.candour.web.organisations;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,129 @@
+package org.candour.web.people.admin;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.AccountProfile;
+import org.candour.application.people.admin.InvitationLinkService;
+import org.candour.application.people.admin.InvitationLinkService.InvitationDetails;
+import org.candour.application.people.admin.InvitationLinkService.Standing;
+import org.candour.application.people.auth.SessionService;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.DemoSignIns;
+import org.candour.http.OidcLogin;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.http.SessionCookie;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.PublicPage;
+import org.candour.web.common.Urls;
+
+/**
+ * Handles an invitation link to a partnership. A GET changes nothing, because email clients also
+ * open links; the link is consumed by a POST after sign-in.
+ */
+@Path("join/{opened}/{secret}")
+@Controller
+@RequestScoped
+public class JoinController {
+  private static final int GONE = 410;
+  private static final int REFUSED = 422;
+
+  @Inject InvitationLinkService invitationLinks;
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+  @Inject SessionService sessions;
+  @Inject OidcLogin oidc;
+  @Inject Instance<DemoSignIns> demoUsers;
+
+  @PathParam("opened")
+  String id = "";
+
+  @PathParam("secret")
+  String secret = "";
+
+  @GET
+  @PublicPage
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response show(@Context HttpServletRequest request, @Context SecurityContext security) {
+    if (security.getUserPrincipal() == null) {
+      return show(invitationLinks.find(id, secret), GONE, false);
+    }
+    PersonId person = PageCallerResolver.person(security);
+    return respond(invitationLinks.find(id, secret, person, profile(person, request)), GONE);
+  }
+
+  @POST
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response join(@Context HttpServletRequest request, @Context SecurityContext security) {
+    PersonId person = PageCallerResolver.person(security);
+    InvitationDetails invited = invitationLinks.join(id, secret, person, profile(person, request));
+    if (invited.status() == Standing.WAITING) {
+      return PageResponses.redirectTo(Urls.of("join", id, secret));
+    }
+    if (invited.status() == Standing.OPEN) {
+      return invited.first()
+          ? PageResponses.redirectTo(Urls.of("p", id, "policy", "tasks"))
+          : PageResponses.redirectTo(landingUrl(person), FlashMessage.JOINED);
+    }
+    return respond(invited, REFUSED);
+  }
+
+  /** An agency contact who was invited for a request goes to it. Others see their new roles. */
+  private String landingUrl(PersonId account) {
+    TenantUser user = casework.partnerships().signedIn(new PartnershipId(id), account);
+    return casework
+        .home()
+        .soleRequest(user)
+        .map(reference -> Urls.of("p", id, "cases", reference))
+        .orElse(
+            Urls.of("p", id, "people", "person") + "?who=" + Urls.encode(user.person().value()));
+  }
+
+  /** Read from the ID token in the session, so that no readable copy of the address is stored. */
+  private AccountProfile profile(PersonId person, HttpServletRequest request) {
+    if (demoUsers.isResolvable() && demoUsers.get().isDemoUser(person.value())) {
+      return AccountProfile.DEMO;
+    }
+    return SessionCookie.in(request)
+        .flatMap(sessions::ticket)
+        .map(oidc::profile)
+        .orElse(AccountProfile.UNKNOWN);
+  }
+
+  /**
+   * Redirects a user who has already joined by this link to their work list, and otherwise shows
+   * the page.
+   */
+  private Response respond(InvitationDetails invited, int otherwise) {
+    return invited.status() == Standing.IN
+        ? PageResponses.redirectTo(Urls.of("p", id, "work"))
+        : show(invited, otherwise, true);
+  }
+
+  private Response show(InvitationDetails invited, int otherwise, boolean signedIn) {
+    boolean mayRegister =
+        !signedIn && invited.status() == Standing.OPEN && oidc.offersRegistration();
+    JoinPage page = JoinPage.of(invited, Urls.of("join", id, secret), signedIn, mayRegister);
+    return pages.show(
+        invited.status() == Standing.OPEN || invited.status() == Standing.WAITING ? 200 : otherwise,
+        "admin/join.vm",
+        Page.plain(page.title()),
+        page);
+  }
+}

@@ -1,0 +1,56 @@
+package org.candour.web.people.auth;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.FormParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.people.auth.ActiveSession;
+import org.candour.application.people.auth.SessionService;
+import org.candour.http.SessionCookie;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the user's own active sessions and lets them end the others. */
+@Path("sessions")
+@Controller
+@RequestScoped
+public class ActiveSessionsController {
+  private static final String ADDRESS = "/sessions";
+
+  @Inject SessionService sessions;
+  @Inject PageResponses pages;
+
+  @GET
+  public Response list(
+      @QueryParam("done") @Nullable String done, @Context HttpServletRequest request) {
+    List<ActiveSession> all =
+        SessionCookie.in(request).map(sessions::activeSessions).orElse(List.<ActiveSession>of());
+    return pages.show(
+        "auth/sessions.vm",
+        Page.plain("Where you are signed in").withBanner(FlashMessage.textFor(done)),
+        ActiveSessionsPage.of(all));
+  }
+
+  /**
+   * Ends one other session, or all of them if none is named. A session that has already ended
+   * counts as success.
+   */
+  @POST
+  public Response end(
+      @FormParam("which") @Nullable String which, @Context HttpServletRequest request) {
+    Optional<String> handle = Optional.ofNullable(which).filter(w -> !w.isEmpty());
+    SessionCookie.in(request).ifPresent(here -> sessions.endOtherSessions(here, handle));
+    return PageResponses.redirectTo(ADDRESS, FlashMessage.SIGNED_OUT);
+  }
+}

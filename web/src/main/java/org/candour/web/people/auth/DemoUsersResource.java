@@ -1,0 +1,62 @@
+package org.candour.web.people.auth;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.ForbiddenException;
+import jakarta.ws.rs.FormParam;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MediaType;
+import java.util.stream.Collectors;
+import org.candour.http.DemoSignIns;
+import org.candour.web.common.CsrfCookie;
+import org.candour.web.common.PublicPage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists the demo users as plain text, one per line, and issues tokens for them. Responds 404
+ * outside demo mode.
+ */
+@Path("sign-in/people")
+@RequestScoped
+@PublicPage
+public class DemoUsersResource {
+  @Inject Instance<DemoSignIns> issuer;
+
+  /**
+   * Issues an access token for a demo user, for trying out the REST API. In production the OIDC
+   * provider issues tokens.
+   */
+  @POST
+  @Path("token")
+  @Produces(MediaType.TEXT_PLAIN)
+  public String token(
+      @FormParam("person") @Nullable String person,
+      @FormParam("csrf") @Nullable String token,
+      @Context HttpServletRequest request) {
+    if (!CsrfCookie.ofThisService().isValid(request, token)) {
+      throw new ForbiddenException();
+    }
+    if (!issuer.isResolvable() || person == null) {
+      throw new NotFoundException();
+    }
+    return issuer.get().tokenFor(person).orElseThrow(NotFoundException::new);
+  }
+
+  @GET
+  @Produces(MediaType.TEXT_PLAIN + ";charset=UTF-8")
+  public String people() {
+    if (!issuer.isResolvable() || !issuer.get().demonstration()) {
+      throw new NotFoundException();
+    }
+    return issuer.get().people().stream()
+        .map(who -> who.partnershipName() + ": " + who.name() + ", " + who.post())
+        .collect(Collectors.joining("\n"));
+  }
+}

@@ -1,0 +1,102 @@
+package org.candour.web.people.auth;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.ListRows.Membership;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.people.admin.OperatorAccessService;
+import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.assurance.scrutiny.WorkspaceUrls;
+import org.candour.web.common.Link;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.savedforms.SavedForms;
+import org.candour.web.people.admin.OperatorController;
+
+/**
+ * Handles the home page. Redirects a user with one partnership to its home page and shows other
+ * users a choice. Any form saved when the user's session ended is offered first.
+ */
+@Path("")
+@Controller
+@RequestScoped
+public class HomePageController {
+  @Inject Casework casework;
+  @Inject ScrutinyStatisticsService scrutiny;
+  @Inject OperatorAccessService operating;
+  @Inject SavedForms savedForms;
+  @Inject PageResponses pages;
+
+  @GET
+  public Response enter(
+      @QueryParam("later") @DefaultValue("") String later,
+      @Context HttpServletRequest request,
+      @Context SecurityContext security) {
+    PersonId person = PageCallerResolver.person(security);
+    if (later.isEmpty() && !savedForms.of(person, request).isEmpty()) {
+      return PageResponses.redirectTo(SavedFormsController.ADDRESS);
+    }
+    List<Membership> all = casework.partnerships().of(person);
+    boolean operates = operating.isOperator(person);
+    if (all.isEmpty() && operates) {
+      return PageResponses.redirectTo(OperatorController.ADDRESS);
+    }
+    if (all.size() > 1 && !operates && all.stream().allMatch(in -> isScrutineerOnly(in, person))) {
+      return PageResponses.redirectTo(WorkspaceUrls.HOME);
+    }
+    return all.size() == 1 && !operates
+        ? PageResponses.redirectTo(landingUrl(all.get(0), person))
+        : pages.show(
+            "auth/choose.vm",
+            Page.plain("Choose a partnership"),
+            new Choices(
+                all.stream().map(m -> Link.to(m.name(), landingUrl(m, person))).toList(),
+                scrutiny.scrutineer(person),
+                operates));
+  }
+
+  /**
+   * The destinations available to the user.
+   *
+   * @param scrutineer whether the user may compare partnerships
+   * @param operator whether the user is an operator, who opens and closes partnerships
+   */
+  public record Choices(List<Link> partnerships, boolean scrutineer, boolean operator) {}
+
+  private boolean isScrutineerOnly(Membership in, PersonId person) {
+    return casework
+        .partnerships()
+        .resolveCaller(user(in, person))
+        .filter(caller -> caller.role() == PrimaryRole.SCRUTINEER)
+        .isPresent();
+  }
+
+  /** An agency contact with one request goes straight to it. */
+  private String landingUrl(Membership in, PersonId person) {
+    return casework
+        .home()
+        .soleRequest(user(in, person))
+        .map(reference -> Urls.of("p", in.partnership(), "cases", reference))
+        .orElse(Urls.of("p", in.partnership(), "work"));
+  }
+
+  private TenantUser user(Membership in, PersonId account) {
+    return casework.partnerships().signedIn(new PartnershipId(in.partnership()), account);
+  }
+}

@@ -1,0 +1,128 @@
+package org.candour.web.people.auth;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.HttpHeaders;
+import jakarta.ws.rs.core.Response;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.LoginFailedException;
+import org.candour.http.OidcLogin;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.http.ScopeRefusedException;
+import org.candour.http.SecondFactorRequiredException;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.PublicPage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the OpenID Connect sign-in flow: the redirect to the provider and the callback from it.
+ */
+@Path("")
+@Controller
+@RequestScoped
+@PublicPage
+public class OidcLoginController {
+  private static final Logger LOG = Logger.getLogger(OidcLoginController.class.getName());
+
+  @Inject OidcLogin oidc;
+  @Inject BrowserSessionService sessions;
+  @Inject PageResponses pages;
+
+  @GET
+  @Path("sign-in/go")
+  public Response redirectToProvider(
+      @QueryParam("to") @Nullable String to, @QueryParam("create") @Nullable String create) {
+    requireProvider();
+    try {
+      String target = SignInController.safeRedirectTarget(to);
+      OidcLogin.LoginRedirect departure =
+          create == null ? oidc.startLogin(target) : oidc.startRegistration(target);
+      return Response.seeOther(departure.address())
+          .header(HttpHeaders.SET_COOKIE, departure.cookie())
+          .build();
+    } catch (LoginFailedException e) {
+      return failed(e);
+    }
+  }
+
+  @GET
+  @Path("sign-in/back")
+  @RateLimited(RateLimit.SIGN_IN)
+  public Response handleCallback(@Context HttpServletRequest request) {
+    requireProvider();
+    try {
+      OidcLogin.LoginResult arrival =
+          oidc.completeLogin(request.getQueryString(), cookies(request));
+      return sessions
+          .begin(
+              request,
+              person(arrival),
+              Optional.of(arrival.ticket()),
+              SignInController.safeRedirectTarget(arrival.to()))
+          .header(HttpHeaders.SET_COOKIE, arrival.cookie())
+          .build();
+    } catch (ScopeRefusedException refused) {
+      LOG.warning(refused.getMessage());
+      Response.ResponseBuilder retry = Response.seeOther(refused.retry());
+      refused.cookies().forEach(cookie -> retry.header(HttpHeaders.SET_COOKIE, cookie));
+      return retry.build();
+    } catch (SecondFactorRequiredException required) {
+      LOG.info(() -> "OIDC login needs a second factor: " + required.getMessage());
+      Response.ResponseBuilder page =
+          Response.fromResponse(
+              pages.show(
+                  403,
+                  "auth/second-factor.vm",
+                  Page.plain("Sign in with a second step"),
+                  required.retry().toString()));
+      required.cookies().forEach(cookie -> page.header(HttpHeaders.SET_COOKIE, cookie));
+      return page.build();
+    } catch (LoginFailedException e) {
+      return failed(e);
+    }
+  }
+
+  private void requireProvider() {
+    if (!oidc.isConfigured()) {
+      throw new NotFoundException();
+    }
+  }
+
+  private static PersonId person(OidcLogin.LoginResult arrival) throws LoginFailedException {
+    return PersonId.of(arrival.person())
+        .orElseThrow(
+            () ->
+                new LoginFailedException(
+                    LoginFailedException.Why.UNPROVEN,
+                    "the subject claim (sub) must have 1 to " + PersonId.LONGEST + " characters"));
+  }
+
+  private Response failed(LoginFailedException why) {
+    LOG.log(Level.WARNING, why, () -> "OIDC login failed");
+    SignInFailedPage page = SignInFailedPage.of(why.why());
+    return pages.show(page.status(), "auth/failed.vm", Page.plain(page.title()), page);
+  }
+
+  private static Map<String, String> cookies(HttpServletRequest request) {
+    return Stream.ofNullable(request.getCookies())
+        .flatMap(Arrays::stream)
+        .collect(Collectors.toMap(Cookie::getName, Cookie::getValue, (first, again) -> first));
+  }
+}

@@ -1,0 +1,120 @@
+package org.candour.web.people.organisations;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Locale;
+import org.candour.application.Casework;
+import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.application.common.request.Caller;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.AcceptsFileUpload;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.imports.ImportFlow;
+import org.candour.web.common.imports.ImportPage;
+import org.candour.web.people.InvitationLinkPage;
+import org.eclipse.microprofile.config.Config;
+
+/** Imports organisations and their contacts from a spreadsheet or Word table. */
+@Path("p/{partnership}/organisations/import")
+@Controller
+@RequestScoped
+public class DirectoryImportController {
+  private static final String TITLE = "Import organisations";
+
+  @Inject Casework casework;
+  @Inject PageResponses pages;
+  @Inject Config config;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** View model of a finished import. It is not a redirect, because links are shown only once. */
+  public record ImportedPage(List<InvitationLinkPage> links, String directory) {}
+
+  @GET
+  public Response choose(@Context SecurityContext security) {
+    return flow(caller(security)).start();
+  }
+
+  @POST
+  @AcceptsFileUpload
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response submit(
+      MultivaluedMap<String, String> form,
+      @Context HttpServletRequest http,
+      @Context SecurityContext security) {
+    Caller caller = caller(security);
+    return flow(caller)
+        .submit(
+            new FormData(form), UploadedFormFile.of(http), result -> saved(caller, result, http));
+  }
+
+  private Response saved(Caller caller, ImportResult result, HttpServletRequest http) {
+    int rows = result.preview().taken().size();
+    return pages.show(
+        "organisations/imported.vm",
+        page(caller)
+            .withBanner(
+                String.format(Locale.UK, "%,d %s imported.", rows, rows == 1 ? "row" : "rows")),
+        new ImportedPage(
+            result.links().stream().map(link -> InvitationLinkPage.of(link, http)).toList(),
+            OrganisationsController.url(caller)));
+  }
+
+  private ImportFlow flow(Caller caller) {
+    String directory = OrganisationsController.url(caller);
+    boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
+    return new ImportFlow(
+        casework
+            .organisations()
+            .importer(caller.who(), handOver)
+            .orElseThrow(NotFoundException::new),
+        new ImportPage.Wording(
+            "",
+            TITLE,
+            "Use a list that you already have. It needs a column for the name, and can have a town"
+                + " or postcode, a team mailbox, a telephone number and a contact. Organisations"
+                + " that are already in the directory are not changed.",
+            "Up to 1,000 organisations.",
+            "",
+            "Save organisations",
+            directory + "/import",
+            directory),
+        (status, view) ->
+            pages.show(status, ImportFlow.TEMPLATE, page(caller).failing(status != 200), view));
+  }
+
+  private static Page page(Caller caller) {
+    return Page.of(caller, MenuSection.PEOPLE, TITLE)
+        .withBreadcrumbs(Link.to("Organisations", OrganisationsController.url(caller)));
+  }
+
+  private Caller caller(SecurityContext security) {
+    return casework
+        .organisations()
+        .view(PageCallerResolver.tenantUser(partnership, security))
+        .orElseThrow(NotFoundException::new)
+        .caller();
+  }
+}

@@ -1,0 +1,62 @@
+package org.candour.web.people.organisations;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.command.NewContact;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.TextField;
+
+/**
+ * The inputs for a new contact, wherever one can be added.
+ *
+ * @param prefix the start of the inputs' names
+ */
+public record OrganisationContactFields(String prefix, FormData form) {
+  private static final List<String> PARTS = List.of("name", "address", "telephone");
+
+  /** Returns the contact, or empty if nothing was typed. */
+  public Optional<NewContact> read() {
+    return PARTS.stream().allMatch(part -> form.text(prefix + part).isEmpty())
+        ? Optional.empty()
+        : Optional.of(
+            new NewContact(
+                form.text(prefix + "name"),
+                form.text(prefix + "address"),
+                Optional.of(form.text(prefix + "telephone")).filter(text -> !text.isEmpty())));
+  }
+
+  /** Reports what is missing from a contact that was started. */
+  public List<FieldError> validate() {
+    return read().isPresent() ? validateRequired() : List.of();
+  }
+
+  public List<FieldError> validateRequired() {
+    List<FieldError> errors = new ArrayList<>();
+    if (form.text(prefix + "name").isEmpty()) {
+      errors.add(FieldError.input(prefix + "name", "Enter the contact’s name"));
+    }
+    if (form.text(prefix + "address").isEmpty()) {
+      errors.add(FieldError.input(prefix + "address", "Enter the contact’s work email address"));
+    }
+    return errors;
+  }
+
+  /** Returns the input that a reason's field, without its own prefix, refers to. */
+  public String control(String field) {
+    return prefix + (PARTS.contains(field) ? field : "address");
+  }
+
+  /** Returns the inputs, labelled for screen readers with the organisation they belong to. */
+  public List<TextField> inputs(String organisation, List<FieldError> errors) {
+    return List.of(
+        TextField.of(prefix + "name", "Contact’s name", form, errors).about(organisation),
+        TextField.of(prefix + "address", "Contact’s work email address", form, errors)
+            .ofType("email")
+            .about(organisation),
+        TextField.of(prefix + "telephone", "Contact’s telephone number (optional)", form, errors)
+            .ofType("tel")
+            .about(organisation));
+  }
+}

@@ -1,0 +1,136 @@
+package org.candour.web.people.sandbox;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
+import org.candour.application.people.sandbox.SandboxService;
+import org.candour.application.people.sandbox.SandboxState;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.people.sandbox.note.SandboxBanner;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages a partnership's sandbox. From the partnership it opens, enters or closes one; inside, it
+ * advances the clock and switches persona.
+ */
+@Path("p/{partnership}/sandbox")
+@Controller
+@RequestScoped
+public class SandboxController {
+  private static final int WEEK = 7;
+
+  @Inject SandboxService sandboxing;
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @Context
+  @SuppressWarnings("NullAway.Init")
+  HttpServletRequest request;
+
+  @GET
+  public Response show(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    Optional<SandboxState> inside = currentSandbox();
+    if (inside.isPresent()) {
+      return pages.show(
+          "sandbox/inside.vm",
+          Page.plain("Practice area"),
+          SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
+    }
+    return showLaunchPage(
+        200, callers.requireCaller(partnership, security), List.of(), FlashMessage.textFor(done));
+  }
+
+  private Response showLaunchPage(int status, Caller caller, List<Reason> errors, String done) {
+    return pages.show(
+        status,
+        "sandbox/outside.vm",
+        Page.of(caller, MenuSection.POLICY, "Try your policy in a practice area")
+            .failing(!errors.isEmpty())
+            .withBanner(done),
+        SandboxLaunchPage.of(
+            Urls.of("p", partnership),
+            sandboxing.of(caller.who().partnership()),
+            casework.drafts().open(caller.who()).filter(draft -> caller.inBusinessUnit()),
+            caller.inBusinessUnit(),
+            errors.stream().map(reason -> FieldError.of(reason, "")).toList()));
+  }
+
+  @POST
+  @RateLimited(RateLimit.REFERRAL)
+  public Response change(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    FormData formData = new FormData(sent);
+    if (currentSandbox().isEmpty()) {
+      return openOrClose(callers.requireCaller(partnership, security), formData);
+    }
+    PartnershipId sandbox = new PartnershipId(partnership);
+    SandboxState state = currentSandbox().get();
+    switch (formData.text("go")) {
+      case "day" -> sandboxing.advanceClock(sandbox, 1);
+      case "week" -> sandboxing.advanceClock(sandbox, WEEK);
+      case "next" -> sandboxing.advanceToNextDeadline(state);
+      default ->
+          formData.person("plays").ifPresent(plays -> sandboxing.actAs(sandbox, realUser(), plays));
+    }
+    return PageResponses.redirectTo(work(sandbox));
+  }
+
+  /** Opens a sandbox with the policy in force or a draft, or closes it. */
+  private Response openOrClose(Caller caller, FormData formData) {
+    if (formData.text("go").equals("close")) {
+      String url = Urls.of("p", partnership, "sandbox");
+      return sandboxing.close(caller)
+          ? PageResponses.redirectTo(url, FlashMessage.SANDBOX_CLOSED)
+          : PageResponses.redirectTo(url);
+    }
+    String draft = formData.text("draft");
+    return OutcomePage.of(
+        draft.isEmpty() ? sandboxing.begin(caller) : sandboxing.begin(caller, draft),
+        sandbox -> PageResponses.redirectTo(Urls.of("p", sandbox.value(), "sandbox")),
+        (status, reasons) -> showLaunchPage(status, caller, reasons, ""));
+  }
+
+  private PersonId realUser() {
+    return (PersonId) request.getAttribute(SandboxImpersonationFilter.PERSON);
+  }
+
+  private Optional<SandboxState> currentSandbox() {
+    return Optional.ofNullable(request.getAttribute(SandboxBanner.OF_REQUEST))
+        .map(SandboxState.class::cast);
+  }
+
+  private static String work(PartnershipId sandbox) {
+    return Urls.of("p", sandbox.value(), "work");
+  }
+}

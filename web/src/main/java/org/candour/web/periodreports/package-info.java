@@ -1,5 +1,0 @@
-/** Pages for annual and highlight reports. */
-@NullMarked
-package org.candour.web.periodreports;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package org.candour.web.policy.calendar;
+
+import java.time.LocalDate;
+import org.candour.application.common.request.Caller;
+import org.candour.application.policy.calendar.ClosureView;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Urls;
+
+/** URLs, page layouts and date formatting for the closed-day pages. */
+final class CalendarUrls {
+  static final String TITLE = "Non-working days";
+
+  private CalendarUrls() {}
+
+  static String all(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "calendar");
+  }
+
+  static String close(Caller caller) {
+    return all(caller) + "/close";
+  }
+
+  static String closure(Caller caller, long place) {
+    return all(caller) + Urls.of(Long.toString(place));
+  }
+
+  /** Returns the URL for appointing a second approver, or empty if there already is one. */
+  static String appointApproverUrl(ClosureView view, Caller caller) {
+    return view.alone() ? Urls.of("p", caller.who().partnership().value(), "people") : "";
+  }
+
+  static Page page(Caller caller, String title) {
+    return Page.of(caller, MenuSection.WORK, title);
+  }
+
+  static Page below(Caller caller, String title) {
+    return page(caller, title).withBreadcrumbs(Link.to(TITLE, all(caller)));
+  }
+
+  /** Formats a day, such as 24 December 2026, or a range of days. */
+  static String formatDays(LocalDate from, LocalDate until) {
+    return from.equals(until)
+        ? LondonTime.format(from)
+        : LondonTime.format(from) + " to " + LondonTime.format(until);
+  }
+}

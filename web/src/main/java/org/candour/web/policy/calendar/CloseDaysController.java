@@ -1,0 +1,110 @@
+package org.candour.web.policy.calendar;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
+import org.candour.application.policy.calendar.ClosureImpact;
+import org.candour.domain.rule.Reason;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.Link;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.FormStage;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.meetings.AffectedMeetings;
+
+/** Closes a day or a period, after a preview of the deadlines that would move. */
+@Path("p/{partnership}/calendar/close")
+@Controller
+@RequestScoped
+public class CloseDaysController {
+  private static final String TITLE = "Add non-working days";
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response form(@Context SecurityContext security) {
+    return showForm(200, new CloseDaysForm(enter(security), FormData.empty()), List.of());
+  }
+
+  @POST
+  @HasPreview
+  @RateLimited(RateLimit.COMPARISON)
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    FormData formData = new FormData(sent);
+    CloseDaysForm form = new CloseDaysForm(enter(security), formData);
+    List<FieldError> wrong = form.errors();
+    FormStage stage = FormStage.of(formData, wrong);
+    if (stage == FormStage.FORM) {
+      return showForm(wrong.isEmpty() ? 200 : 422, form, wrong);
+    }
+    if (stage == FormStage.CHECK) {
+      return OutcomePage.of(
+          casework.closures().forecastImpact(form.caller().who(), form.command()),
+          impact ->
+              pages.show(
+                  "calendar/close-check.vm",
+                  CalendarUrls.below(form.caller(), TITLE),
+                  form.page(impact, scheduledMeetings(form.caller(), impact))),
+          (status, reasons) -> showRefusal(status, form, reasons));
+    }
+    return OutcomePage.of(
+        casework
+            .closures()
+            .execute(form.caller().who(), form.command(), CommandOptionFields.options(formData)),
+        view -> PageResponses.redirectTo(CalendarUrls.all(form.caller()), FlashMessage.RECORDED),
+        (status, reasons) -> showRefusal(status, form, reasons));
+  }
+
+  private List<Link> scheduledMeetings(Caller caller, ClosureImpact impact) {
+    return AffectedMeetings.links(
+        caller,
+        casework.lists().meetings(caller.who()),
+        casework.now(),
+        (body, day) -> !day.isBefore(impact.from()) && !day.isAfter(impact.until()));
+  }
+
+  private Response showRefusal(int status, CloseDaysForm form, List<Reason> reasons) {
+    return showForm(status, form, reasons.stream().map(CloseDaysForm::errors).toList());
+  }
+
+  /** Resolves the caller, responding with 404 if they may not close days. */
+  private Caller enter(SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    if (!caller.inBusinessUnit()) {
+      throw new NotFoundException();
+    }
+    return caller;
+  }
+
+  private Response showForm(int status, CloseDaysForm form, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "calendar/close-form.vm",
+        CalendarUrls.below(form.caller(), TITLE).failing(!wrong.isEmpty()),
+        form.page(wrong));
+  }
+}

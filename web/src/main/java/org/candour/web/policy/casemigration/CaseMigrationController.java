@@ -1,0 +1,203 @@
+package org.candour.web.policy.casemigration;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CaseMigrationCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.application.policy.VersionView;
+import org.candour.application.policy.casemigration.DryRunService;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.proof.ByteString;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+
+/**
+ * Dry-runs a published version against the open cases and migrates cases to it. The business unit
+ * can do both, the version's approver can only dry-run and the scrutineer can only read. Other
+ * users get 404.
+ */
+@Path("p/{partnership}/policy/versions/{version: [1-9]\\d{0,8}}/cases")
+@Controller
+@RequestScoped
+public class CaseMigrationController {
+  /** The actions that the version's approver may also take. */
+  private static final Set<String> DRY_RUN_ACTIONS = Set.of("try", "stop-trying");
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("version")
+  int version;
+
+  @GET
+  public Response show(
+      @QueryParam("page") @DefaultValue("1") int page, @Context SecurityContext security) {
+    return show(
+        200, callers.requireCaller(partnership, security), Math.max(1, page), Set.of(), List.of());
+  }
+
+  @POST
+  public Response act(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(sent);
+    VersionView view = version(caller);
+    if (!caller.inBusinessUnit()
+        && !(view.approves() && DRY_RUN_ACTIONS.contains(formData.text("do")))) {
+      throw new NotFoundException();
+    }
+    return switch (formData.text("do")) {
+      case "try" -> {
+        if (casework
+            .trials()
+            .begin(caller.who(), DryRunService.version(version), text(view))
+            .isEmpty()) {
+          throw new NotFoundException();
+        }
+        yield redirectToSelf(caller);
+      }
+      case "stop-trying" -> {
+        casework.trials().stop(caller.who(), DryRunService.version(version));
+        yield redirectToSelf(caller);
+      }
+      case "stop-moving" -> {
+        casework.moves().stop(caller.who(), version);
+        yield redirectToSelf(caller);
+      }
+      default -> migrate(caller, formData);
+    };
+  }
+
+  private Response migrate(Caller caller, FormData formData) {
+    List<String> ticked = formData.all("cases");
+    if (!formData.is("do", "move-all") && ticked.isEmpty()) {
+      return show(
+          422,
+          caller,
+          1,
+          Set.of(),
+          List.of(Reason.input("cases", "Select the cases to move to this version.")));
+    }
+    List<String> chosen = formData.is("do", "move-all") ? List.of() : ticked;
+    return OutcomePage.of(
+        casework
+            .moves()
+            .begin(
+                caller.who(),
+                new CaseMigrationCommand.MoveCases(version, chosen),
+                CommandOptionFields.options(formData)),
+        begun -> redirectToSelf(caller),
+        (status, reasons) -> show(status, caller, 1, Set.copyOf(ticked), reasons));
+  }
+
+  private Response redirectToSelf(Caller caller) {
+    return PageResponses.redirectTo(url(caller));
+  }
+
+  private String url(Caller caller) {
+    return base(caller) + Urls.of("policy", "versions", Integer.toString(version), "cases");
+  }
+
+  private static String base(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value());
+  }
+
+  /** Loads a version that has a text, either published or sent for approval. */
+  private VersionView version(Caller caller) {
+    return casework
+        .versions()
+        .find(caller.who(), version)
+        .filter(versionView -> versionView.policy().isPresent())
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private static ByteString text(VersionView view) {
+    return ByteString.utf8(view.policy().orElseThrow().text());
+  }
+
+  private Response show(
+      int status, Caller caller, int page, Set<String> ticked, List<Reason> against) {
+    VersionView view = version(caller);
+    if (!caller.inBusinessUnit() && !caller.scrutineer() && !view.approves()) {
+      throw new NotFoundException();
+    }
+    CaseMigrationPage.PageContext asked =
+        new CaseMigrationPage.PageContext(
+            version,
+            base(caller),
+            UUID.randomUUID().toString(),
+            caller.inBusinessUnit(),
+            caller.inBusinessUnit() || view.approves(),
+            whyUnavailable(view, caller),
+            page,
+            ticked,
+            ErrorSummary.of(
+                against.stream().map(reason -> FieldError.of(reason, "cases")).toList()));
+    return pages.show(
+        status,
+        "casemigration/moves.vm",
+        Page.of(caller, MenuSection.POLICY, "Version " + version + " and live cases")
+            .withBreadcrumbs(Link.to("Policy", base(caller) + "/policy"))
+            .failing(!against.isEmpty()),
+        CaseMigrationPage.of(
+            asked,
+            casework
+                .trials()
+                .view(caller.who(), DryRunService.version(version))
+                .filter(tried -> tried.textHash().equals(text(view).sha256())),
+            casework.moves().view(caller.who(), version)));
+  }
+
+  /** Explains why no case can be migrated to the version today; empty if cases can be. */
+  private static String whyUnavailable(VersionView view, Caller caller) {
+    String version = "Version " + view.version();
+    return switch (view.stands()) {
+      case IN_FORCE -> "";
+      case WAITS ->
+          "Cases can be moved to this version once it is approved and in force. The"
+              + " proposed date is "
+              + LondonTime.format(view.from())
+              + ".";
+      case SCHEDULED ->
+          "Cases can be moved to this version from "
+              + LondonTime.format(view.from())
+              + ", when it takes effect.";
+      case REPLACED ->
+          version
+              + " is no longer in force. Cases can be moved to version "
+              + caller.framework().version()
+              + ".";
+      case RETURNED, WITHDRAWN ->
+          version + " will not take effect, so cases cannot be moved to it.";
+    };
+  }
+}

@@ -1,0 +1,151 @@
+package org.candour.web.policy.casemigration;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.policy.casemigration.CaseMigrationView;
+import org.candour.application.policy.casemigration.DryRunRepository.TrialRow;
+import org.candour.application.policy.casemigration.DryRunView;
+import org.candour.domain.time.AtInstant;
+import org.candour.web.common.Pager;
+import org.candour.web.common.form.ErrorSummary;
+
+/**
+ * View model of the dry run and case migration for a published version.
+ *
+ * @param canDryRun whether the user may start a dry run
+ * @param moves whether the user may migrate cases now
+ * @param unavailableReason why migration is unavailable; empty if it is available
+ * @param all the number of eligible cases, as text
+ * @param rows the cases that would change, for selection
+ * @param moving the migration's progress; empty if none has been started
+ */
+public record CaseMigrationPage(
+    int version,
+    String action,
+    String key,
+    boolean inBusinessUnit,
+    boolean canDryRun,
+    boolean moves,
+    String unavailableReason,
+    String all,
+    DryRunPage trial,
+    List<Row> rows,
+    Pager pager,
+    List<Progress> moving,
+    ErrorSummary errors) {
+  private static final int SIZE = 50;
+
+  /** A case and all the changes to it. */
+  public record Row(String reference, String href, List<String> changes, boolean ticked) {}
+
+  /**
+   * The progress of a migration.
+   *
+   * @param staying the cases that stay on their version, with the reasons
+   */
+  public record Progress(
+      boolean running, String says, int percent, List<UnmigratedCase> staying, String others) {}
+
+  /** A case that stays on its version. */
+  public record UnmigratedCase(String reference, String href, String why) {}
+
+  /** The request state and permissions from which the page is built. */
+  record PageContext(
+      int version,
+      String base,
+      String key,
+      boolean inBusinessUnit,
+      boolean canDryRun,
+      String unavailableReason,
+      int page,
+      Set<String> ticked,
+      ErrorSummary errors) {}
+
+  static CaseMigrationPage of(
+      PageContext asked, Optional<DryRunView> trial, Optional<CaseMigrationView> move) {
+    boolean moving = move.filter(view -> view.waiting() > 0).isPresent();
+    boolean tried = trial.filter(view -> view.state() == TrialRow.State.DONE).isPresent();
+    String address = asked.base() + "/policy/versions/" + asked.version() + "/cases";
+    ListRows.Page<Row> rows = rows(asked, trial);
+    long able = rows.total() + trial.map(DryRunView::same).orElse(0);
+    return new CaseMigrationPage(
+        asked.version(),
+        address,
+        asked.key(),
+        asked.inBusinessUnit(),
+        asked.canDryRun(),
+        asked.inBusinessUnit()
+            && tried
+            && !moving
+            && asked.unavailableReason().isEmpty()
+            && able > 0,
+        asked.unavailableReason(),
+        DryRunChangeLine.cases(able),
+        trial.map(view -> DryRunPage.of(view, asked.base())).orElseGet(DryRunPage::none),
+        rows.rows(),
+        Pager.of(rows, address + "?page="),
+        move.map(view -> progress(view, asked.base())).stream().toList(),
+        asked.errors());
+  }
+
+  private static ListRows.Page<Row> rows(PageContext asked, Optional<DryRunView> trial) {
+    List<String> named = trial.map(DryRunView::named).orElse(List.of());
+    int from = Math.min(named.size(), (asked.page() - 1) * SIZE);
+    return new ListRows.Page<>(
+        named.subList(from, Math.min(named.size(), from + SIZE)).stream()
+            .map(reference -> row(asked, trial.orElseThrow(), reference))
+            .toList(),
+        asked.page(),
+        SIZE,
+        named.size());
+  }
+
+  private static Row row(PageContext asked, DryRunView trial, String reference) {
+    return new Row(
+        reference,
+        asked.base() + "/cases/" + reference,
+        trial.changes().stream()
+            .filter(
+                change -> change.cases().stream().anyMatch(c -> c.reference().equals(reference)))
+            .map(change -> change.describe() + ".")
+            .toList(),
+        asked.ticked().contains(reference));
+  }
+
+  private static Progress progress(CaseMigrationView move, String base) {
+    long all = move.waiting() + move.moved() + move.refused() + move.stopped();
+    boolean running = move.waiting() > 0;
+    String begun =
+        " " + move.by() + " started the move on " + new AtInstant(move.startedAt()).words() + ".";
+    long others = move.refused() - move.staying().size();
+    return new Progress(
+        running,
+        (running
+                ? move.moved() + " of " + DryRunChangeLine.cases(all) + " moved so far."
+                : DryRunChangeLine.cases(move.moved())
+                    + (move.moved() == 1 ? " was" : " were")
+                    + " moved to this version."
+                    + (move.stopped() > 0
+                        ? " The move was stopped with "
+                            + DryRunChangeLine.cases(move.stopped())
+                            + " remaining."
+                        : ""))
+            + begun,
+        all == 0 ? 100 : (int) (100 * (all - move.waiting()) / all),
+        move.staying().stream()
+            .map(
+                stays ->
+                    new UnmigratedCase(
+                        stays.reference(), base + "/cases/" + stays.reference(), stays.why()))
+            .toList(),
+        others > 0
+            ? DryRunChangeLine.cases(others)
+                + " that you cannot see "
+                + (others == 1
+                    ? "also stays on its current version."
+                    : "also stay on their current version.")
+            : "");
+  }
+}

@@ -1,0 +1,117 @@
+package org.candour.web.policy.casemigration;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.RedirectionException;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.net.URI;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.common.request.Caller;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.casemigration.DryRunService;
+import org.candour.application.policy.casemigration.DryRunView;
+import org.candour.config.FrameworkReader;
+import org.candour.proof.ByteString;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormData;
+
+/** Dry-runs a draft policy against the open cases before it takes effect. */
+@Path("p/{partnership}/policy/draft/trial")
+@Controller
+@RequestScoped
+public class DraftDryRunController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /**
+   * View model of a draft's dry run.
+   *
+   * @param draft the URL of the draft
+   * @param changed whether the draft has changed since the dry run
+   * @param sound whether it has no validation errors, so that it can be run
+   */
+  public record DraftDryRunPage(
+      String title,
+      String draft,
+      boolean inBusinessUnit,
+      boolean changed,
+      boolean sound,
+      DryRunPage trial) {}
+
+  @GET
+  public Response show(@Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    DraftView draft = draft(caller);
+    Optional<DryRunView> tried = casework.trials().view(caller.who(), name(draft));
+    String base = Urls.of("p", partnership);
+    return pages.show(
+        "casemigration/draft.vm",
+        Page.of(caller, MenuSection.POLICY, "Effect of the draft on live cases")
+            .withBreadcrumbs(Link.to("Draft", draftUrl())),
+        new DraftDryRunPage(
+            draft.draft().title(),
+            draftUrl(),
+            caller.inBusinessUnit(),
+            tried.filter(view -> !view.textHash().equals(text(draft).sha256())).isPresent(),
+            new FrameworkReader().read(text(draft).array()).framework().isPresent(),
+            tried.map(view -> DryRunPage.of(view, base)).orElseGet(DryRunPage::none)));
+  }
+
+  @POST
+  public Response act(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    DraftView draft = draft(caller);
+    if (new FormData(sent).is("do", "stop-trying")) {
+      casework.trials().stop(caller.who(), name(draft));
+    } else if (casework.trials().begin(caller.who(), name(draft), text(draft)).isEmpty()) {
+      throw new NotFoundException();
+    }
+    return PageResponses.redirectTo(draftUrl() + "/trial");
+  }
+
+  private String draftUrl() {
+    return Urls.of("p", partnership, "policy", "draft");
+  }
+
+  /**
+   * Loads the draft. If there is none, redirects to the draft page, which explains how to start
+   * one.
+   */
+  private DraftView draft(Caller caller) {
+    if (!caller.inBusinessUnit() && !caller.scrutineer()) {
+      throw new NotFoundException();
+    }
+    return casework
+        .drafts()
+        .open(caller.who())
+        .orElseThrow(
+            () -> new RedirectionException(Response.Status.SEE_OTHER, URI.create(draftUrl())));
+  }
+
+  private static String name(DraftView draft) {
+    return DryRunService.draft(draft.draft().id());
+  }
+
+  private static ByteString text(DraftView draft) {
+    return ByteString.utf8(draft.policy().text());
+  }
+}

@@ -1,5 +1,0 @@
-/** The Publication tab of a case, and the public page with its feed. */
-@NullMarked
-package org.candour.web.publication;
-
-import org.jspecify.annotations.NullMarked;

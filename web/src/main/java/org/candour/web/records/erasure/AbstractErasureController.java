@@ -1,0 +1,108 @@
+package org.candour.web.records.erasure;
+
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.HasPreview;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.candour.web.records.erasure.ErasureForm.NextPage;
+
+/**
+ * Base controller for permanently erasing answers of one journal entry. The user chooses the
+ * answers, gives a reason, checks the impact and confirms.
+ *
+ * @param <V> the view of the record that holds the entry
+ */
+@Controller
+public abstract class AbstractErasureController<V> {
+  @Inject protected Casework casework;
+  @Inject protected PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  protected String partnership = "";
+
+  @GET
+  public Response form(@Context SecurityContext security) {
+    return firstPage(open(security));
+  }
+
+  @POST
+  @HasPreview
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    V view = open(security);
+    FormData formData = new FormData(sent);
+    ErasureForm form = buildForm(view, formData);
+    Optional<NextPage> next = form.next();
+    if (next.isPresent()) {
+      return show(next.get(), view, form);
+    }
+    return OutcomePage.of(
+        erase(view, form.command(), CommandOptionFields.options(formData)),
+        done -> PageResponses.redirectTo(returnUrl(view, form), FlashMessage.ERASED),
+        (status, reasons) -> {
+          V current = afterRefusal(view, security);
+          return show(NextPage.refused(status, reasons), current, buildForm(current, formData));
+        });
+  }
+
+  Response show(NextPage next, V view, ErasureForm form) {
+    return pages.show(
+        next.status(),
+        next.template(),
+        layout(view).failing(!next.errors().isEmpty()),
+        form.page(
+            next, command -> casework.erasure().preview(caller(view).who(), scope(), command)));
+  }
+
+  /** Loads the record, or responds with 404 if the user may not see it. */
+  protected abstract V open(SecurityContext security);
+
+  protected abstract Caller caller(V view);
+
+  protected abstract ErasureScope scope();
+
+  protected abstract Page layout(V view);
+
+  /** Builds the form, or responds with 404 if the entry has nothing that the user may erase. */
+  protected abstract ErasureForm buildForm(V view, FormData formData);
+
+  protected abstract Outcome<?> erase(V view, ErasureCommand.Erase command, CommandOptions options);
+
+  /** Returns the response to a GET request; by default, the empty form. */
+  protected Response firstPage(V view) {
+    return show(NextPage.first(), view, buildForm(view, FormData.empty()));
+  }
+
+  /** Returns where the user goes after the erasure; by default, the form's back link. */
+  protected String returnUrl(V view, ErasureForm form) {
+    return form.subject().back();
+  }
+
+  /** Returns the view to show with a refusal; by default, the one already loaded. */
+  protected V afterRefusal(V view, SecurityContext security) {
+    return view;
+  }
+}

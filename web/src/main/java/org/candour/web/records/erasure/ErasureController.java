@@ -1,0 +1,84 @@
+package org.candour.web.records.erasure;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.ErasureCommand;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.request.Caller;
+import org.candour.application.records.erasure.ErasureScope;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FormData;
+import org.candour.web.records.erasure.ErasureForm.NextPage;
+
+/**
+ * Permanently erases answers of one case entry, after the user has chosen them, given a reason and
+ * confirmed.
+ */
+@Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/erase")
+@Controller
+@RequestScoped
+public class ErasureController extends AbstractErasureController<CaseView> {
+  @PathParam("reference")
+  String reference = "";
+
+  @PathParam("place")
+  long place;
+
+  @Override
+  protected CaseView open(SecurityContext security) {
+    return callers.openCase(partnership, reference, security);
+  }
+
+  @Override
+  protected Caller caller(CaseView view) {
+    return view.caller();
+  }
+
+  @Override
+  protected ErasureScope scope() {
+    return new ErasureScope.Case(reference);
+  }
+
+  @Override
+  protected Page layout(CaseView view) {
+    return CaseHeader.subpage(view, "Erase answers");
+  }
+
+  @Override
+  protected Outcome<?> erase(CaseView view, ErasureCommand.Erase command, CommandOptions options) {
+    return casework.cases().execute(view.caller().who(), reference, command, options);
+  }
+
+  @Override
+  protected ErasureForm buildForm(CaseView view, FormData formData) {
+    return new CaseErasure(view, view.caller())
+        .form(place, formData)
+        .orElseThrow(NotFoundException::new);
+  }
+
+  /** Falls back to the stored data page if the entry has no answers to erase. */
+  @Override
+  protected Response firstPage(CaseView view) {
+    return new CaseErasure(view, view.caller())
+        .form(place, FormData.empty())
+        .map(form -> show(NextPage.first(), view, form))
+        .orElseGet(
+            () ->
+                new StoredDataForm(casework.erasure(), pages, view.caller(), scope())
+                    .showEntry(place));
+  }
+
+  /** Reloads the case, so that the form carries its current version. */
+  @Override
+  protected CaseView afterRefusal(CaseView view, SecurityContext security) {
+    return open(security);
+  }
+}

@@ -1,0 +1,77 @@
+package org.candour.web.records.subjectaccess;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.BadRequestException;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.cases.files.AttachmentService;
+import org.candour.application.common.command.TenantUser;
+import org.candour.http.DownloadResponses;
+import org.candour.http.RateLimit;
+import org.candour.http.RateLimited;
+import org.candour.web.common.CsrfCookie;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FormData;
+
+/** Downloads a subject access bundle. It returns a file, so it is not an MVC controller. */
+@Path("p/{partnership}/subject-access/bundle")
+@RequestScoped
+public class BundleDownload {
+  @Inject Casework casework;
+  @Inject AttachmentService attachments;
+  @Inject PageCallerResolver callers;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  /** Where a user lands who signed in again after sending the form: back at the start. */
+  @GET
+  public Response start(@Context SecurityContext security) {
+    if (!casework.subjectAccess().isAllowed(callers.requireCaller(partnership, security).who())) {
+      throw new NotFoundException();
+    }
+    return PageResponses.redirectTo(Urls.of("p", partnership, "subject-access"));
+  }
+
+  /** The full bundle or the redacted copy, by the button that was pressed. */
+  @POST
+  @RateLimited(RateLimit.EXPORT)
+  public Response download(
+      MultivaluedMap<String, String> fields,
+      @Context HttpServletRequest request,
+      @Context SecurityContext security) {
+    if (!CsrfCookie.ofThisService().isValid(request, fields.getFirst("csrf"))) {
+      throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
+    }
+    TenantUser user = callers.requireCaller(partnership, security).who();
+    if (!casework.subjectAccess().isAllowed(user)) {
+      throw new NotFoundException();
+    }
+    SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
+    boolean full = form.fields().is("copy", "full");
+    if (!form.searchErrors().isEmpty()
+        || !form.selectionErrors().isEmpty()
+        || !form.redactionErrors().isEmpty()
+        || (!full && form.namesToRedact().isEmpty())) {
+      throw new BadRequestException();
+    }
+    return casework
+        .subjectAccess()
+        .bundle(user, form.selection(), full ? List.of() : form.namesToRedact(), attachments)
+        .map(DownloadResponses::bundle)
+        .orElseThrow(NotFoundException::new);
+  }
+}

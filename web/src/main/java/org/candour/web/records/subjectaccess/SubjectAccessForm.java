@@ -1,0 +1,112 @@
+package org.candour.web.records.subjectaccess;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.candour.application.records.subjectaccess.NameRedactor;
+import org.candour.application.records.subjectaccess.PersonQuery;
+import org.candour.application.records.subjectaccess.RecordId;
+import org.candour.application.records.subjectaccess.Selection;
+import org.candour.domain.time.EventTime;
+import org.candour.web.common.form.DateInput;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+
+/**
+ * The state of a subject access request. Each page posts all of it to the next, so no name is put
+ * in a URL.
+ */
+record SubjectAccessForm(FormData fields) {
+  static final String NAMES = "names";
+  static final String BORN = "born";
+
+  /** Followed by a record's id; the value is a scope, or "none". */
+  static final String INCLUDE = "include:";
+
+  static final String OMIT = "omit";
+  static final String REDACT = "redact";
+  static final String OTHER_NAMES = "other-names";
+
+  /** Present once the suggested names have been reviewed. */
+  static final String REVIEWED = "reviewed";
+
+  /** The button that was pressed. */
+  static final String STEP = "step";
+
+  static final String PAGE = "page";
+
+  List<FieldError> searchErrors() {
+    List<FieldError> errors = new ArrayList<>();
+    PersonQuery.problemWith(lines(NAMES))
+        .ifPresent(problem -> errors.add(FieldError.input(NAMES, problem)));
+    DateInput.read(BORN, fields)
+        .errors()
+        .ifPresent(problem -> errors.add(FieldError.input(BORN, "Date of birth " + problem)));
+    return errors;
+  }
+
+  List<FieldError> selectionErrors() {
+    int chosen = records().size();
+    if (chosen == 0) {
+      return List.of(FieldError.input("results", "Select at least one record to include"));
+    }
+    return chosen > Selection.MAX_RECORDS
+        ? List.of(
+            FieldError.input(
+                "results", "Select no more than " + Selection.MAX_RECORDS + " records"))
+        : List.of();
+  }
+
+  List<FieldError> redactionErrors() {
+    return NameRedactor.problemWith(namesToRedact()).stream()
+        .map(problem -> FieldError.input(OTHER_NAMES, problem))
+        .toList();
+  }
+
+  PersonQuery query() {
+    return new PersonQuery(lines(NAMES), DateInput.read(BORN, fields).when().map(EventTime::day));
+  }
+
+  int page() {
+    String page = fields.text(PAGE);
+    return page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
+  }
+
+  Selection selection() {
+    return new Selection(query(), records(), Set.copyOf(fields.all(OMIT)));
+  }
+
+  private Map<RecordId, Selection.Scope> records() {
+    Map<RecordId, Selection.Scope> records = new TreeMap<>(Comparator.comparing(RecordId::text));
+    for (String id : fields.after(INCLUDE)) {
+      for (Selection.Scope scope : Selection.Scope.values()) {
+        if (fields.text(INCLUDE + id).equalsIgnoreCase(scope.name())) {
+          RecordId.parse(id).ifPresent(parsed -> records.put(parsed, scope));
+        }
+      }
+    }
+    return records;
+  }
+
+  List<String> namesToRedact() {
+    return Stream.concat(fields.all(REDACT).stream(), lines(OTHER_NAMES).stream())
+        .distinct()
+        .toList();
+  }
+
+  private List<String> lines(String field) {
+    return fields.text(field).lines().map(String::strip).filter(line -> !line.isEmpty()).toList();
+  }
+
+  /** The hidden fields for a page that has its own controls for these. */
+  List<FormData.HiddenField> carriedExcept(Set<String> shown) {
+    return fields.carried().stream()
+        .filter(
+            field -> !Set.of(STEP, PAGE).contains(field.name()) && !shown.contains(field.name()))
+        .toList();
+  }
+}

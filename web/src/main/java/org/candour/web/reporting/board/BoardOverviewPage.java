@@ -1,0 +1,72 @@
+package org.candour.web.reporting.board;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.candour.application.reporting.board.BoardOverview;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.common.charts.ChartCard;
+
+/**
+ * View model of the partnership overview.
+ *
+ * @param query selects the same year in a download
+ * @param importHref where past reviews are imported, if there are none and the user can do so
+ */
+public record BoardOverviewPage(
+    String base,
+    String query,
+    String heading,
+    List<BoardOverview.Item> waiting,
+    int moreWaiting,
+    List<Link> years,
+    List<ChartCard> charts,
+    List<BoardOverview.Item> changes,
+    String asAt,
+    String coverage,
+    String importHref) {
+
+  public static BoardOverviewPage of(BoardOverview overview) {
+    String base = Urls.of("p", overview.caller().who().partnership().value());
+    String query = "?year=" + overview.year().id();
+    List<Link> actionLinks = new ArrayList<>();
+    if (overview.openActions()) {
+      actionLinks.add(Link.to("See the actions", base + "/actions"));
+    }
+    if (overview.openImportedActions()) {
+      actionLinks.add(Link.to("See the open imported actions", base + "/history?actions=open"));
+    }
+    return new BoardOverviewPage(
+        base,
+        query,
+        overview
+            .meeting()
+            .map(meeting -> "For the " + meeting.body() + " on " + LondonTime.format(meeting.day()))
+            .orElse("Waiting for a decision or challenge"),
+        overview.waiting(),
+        overview.moreWaiting(),
+        overview.years().stream()
+            .map(
+                year ->
+                    new Link(
+                        year.label(),
+                        base + "/overview?year=" + year.id(),
+                        year.equals(overview.year())))
+            .toList(),
+        List.of(
+            ChartCard.of(overview.liveReviews()),
+            ChartCard.of(overview.actions(), actionLinks.toArray(Link[]::new)),
+            ChartCard.of(overview.themes()),
+            ChartCard.of(
+                overview.timeliness(),
+                Link.to("See the review log", base + "/overview/reviews" + query))),
+        overview.changes(),
+        LondonTime.format(overview.asAt())
+            + (overview.asAt().equals(overview.today())
+                ? ""
+                : ", except live reviews, which are as at today"),
+        overview.coverage(),
+        overview.sparse() && overview.caller().inBusinessUnit() ? base + "/history" : "");
+  }
+}

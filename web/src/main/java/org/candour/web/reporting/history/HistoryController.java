@@ -1,0 +1,203 @@
+package org.candour.web.reporting.history;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.command.HistoryCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.PastReviewView;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, shows and removes imported history. The scrutineer can only read it. */
+@Path("p/{partnership}/history")
+@Controller
+@RequestScoped
+public class HistoryController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @GET
+  public Response list(
+      @QueryParam("disposal") @DefaultValue("") String disposal,
+      @QueryParam("actions") @DefaultValue("") String actions,
+      @QueryParam("page") @DefaultValue("1") int page,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    if (actions.equals("open")) {
+      return pages.show(
+          "history/actions.vm",
+          HistoryListPage.subpage(caller, "Open imported actions"),
+          OpenActionsPage.of(
+              caller,
+              casework.history().withOpenActions(caller.who()).orElseThrow(NotFoundException::new),
+              LondonTime.dayOf(casework.now())));
+    }
+    boolean onlyDue = disposal.equals("due");
+    return pages.show(
+        "history/list.vm",
+        Page.of(caller, MenuSection.CASES, HistoryListPage.TITLE)
+            .withBanner(FlashMessage.textFor(done)),
+        HistoryListPage.of(caller, reviews(caller, onlyDue, Math.max(1, page)), onlyDue));
+  }
+
+  @GET
+  @Path("{pastReview}")
+  public Response show(
+      @PathParam("pastReview") String id,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return pages.show(
+        "history/review.vm",
+        HistoryListPage.subpage(caller, "Past review").withBanner(FlashMessage.textFor(done)),
+        PastReviewPage.of(caller, view(caller, id)));
+  }
+
+  @GET
+  @Path("{pastReview}/removal")
+  public Response removalForm(
+      @PathParam("pastReview") String id,
+      @QueryParam("pastItem") @DefaultValue("") String item,
+      @Context SecurityContext security) {
+    Caller caller = businessUnit(security);
+    PastReview review = view(caller, id).review();
+    return showForm(
+        200,
+        caller,
+        RemovalPage.of(caller, review, item(review, item), FormData.empty(), List.of()));
+  }
+
+  @POST
+  @Path("{pastReview}/removal")
+  public Response remove(
+      @PathParam("pastReview") String id,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
+    Caller caller = businessUnit(security);
+    FormData form = new FormData(sent);
+    PastReview review = view(caller, id).review();
+    Optional<PastItem> item = item(review, form.text("pastItem"));
+    return OutcomePage.of(
+        casework
+            .history()
+            .remove(
+                caller.who(),
+                new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), form.text("reason")),
+                options(form)),
+        removed ->
+            PageResponses.redirectTo(
+                HistoryListPage.url(caller) + (item.isPresent() ? Urls.of(id) : ""),
+                FlashMessage.HISTORY_REMOVED),
+        (status, reasons) ->
+            showForm(status, caller, RemovalPage.of(caller, review, item, form, errors(reasons))));
+  }
+
+  @GET
+  @Path("removal")
+  public Response removeAllForm(@Context SecurityContext security) {
+    Caller caller = businessUnit(security);
+    return showForm(
+        200,
+        caller,
+        RemovalPage.ofAll(caller, reviews(caller, false, 1).total(), FormData.empty(), List.of()));
+  }
+
+  @POST
+  @Path("removal")
+  public Response removeAll(
+      MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+    Caller caller = businessUnit(security);
+    FormData form = new FormData(sent);
+    String typed = form.text("reviews").replace(",", "");
+    int reviews = typed.matches("\\d{1,9}") ? Integer.parseInt(typed) : 0;
+    return OutcomePage.of(
+        casework
+            .history()
+            .removeAll(
+                caller.who(),
+                new HistoryCommand.RemoveAllHistory(reviews, form.text("reason")),
+                options(form)),
+        removed ->
+            PageResponses.redirectTo(HistoryListPage.url(caller), FlashMessage.HISTORY_REMOVED),
+        (status, reasons) ->
+            showForm(
+                status,
+                caller,
+                RemovalPage.ofAll(
+                    caller, reviews(caller, false, 1).total(), form, errors(reasons))));
+  }
+
+  private Response showForm(int status, Caller caller, RemovalPage form) {
+    return pages.show(
+        status,
+        "history/removal.vm",
+        HistoryListPage.subpage(caller, form.title()).failing(status != 200),
+        form);
+  }
+
+  private static Optional<PastItem> item(PastReview review, String id) {
+    return id.isEmpty()
+        ? Optional.empty()
+        : Optional.of(review.item(id).orElseThrow(NotFoundException::new));
+  }
+
+  private static CommandOptions options(FormData form) {
+    return new CommandOptions(
+        EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
+  }
+
+  private static List<FieldError> errors(List<Reason> reasons) {
+    return reasons.stream()
+        .map(reason -> FieldError.of(reason, reason.field().orElse("")))
+        .toList();
+  }
+
+  private ListRows.Page<PastReviewView> reviews(Caller caller, boolean onlyDue, int page) {
+    return casework.history().list(caller.who(), onlyDue, page).orElseThrow(NotFoundException::new);
+  }
+
+  private PastReviewView view(Caller caller, String id) {
+    return casework.history().view(caller.who(), id).orElseThrow(NotFoundException::new);
+  }
+
+  private Caller businessUnit(SecurityContext security) {
+    return Optional.of(callers.requireCaller(partnership, security))
+        .filter(Caller::inBusinessUnit)
+        .orElseThrow(NotFoundException::new);
+  }
+}

@@ -1,0 +1,115 @@
+package org.candour.web.reporting.history;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.Casework;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.application.common.request.Caller;
+import org.candour.application.reporting.history.HistoryContents;
+import org.candour.http.Heavy;
+import org.candour.http.MaxBodySize;
+import org.candour.web.common.AcceptsFileUpload;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.UploadedFormFile;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.imports.ImportFlow;
+import org.candour.web.common.imports.ImportPage;
+
+/**
+ * Imports past reviews, findings, recommendations or action plans from a spreadsheet or Word table.
+ */
+@Path("p/{partnership}/history/import/{contents}")
+@Controller
+@RequestScoped
+public class HistoryImportController {
+  private static final String WHICH_REVIEW =
+      " A column can give the review’s reference, or you can select a review for each sheet.";
+
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("contents")
+  String code = "";
+
+  @GET
+  public Response choose(@Context SecurityContext security) {
+    return flow(callers.requireCaller(partnership, security)).start();
+  }
+
+  @POST
+  @AcceptsFileUpload
+  @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
+  @Heavy
+  public Response submit(
+      MultivaluedMap<String, String> form,
+      @Context HttpServletRequest http,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    return flow(caller)
+        .submit(
+            new FormData(form),
+            UploadedFormFile.of(http),
+            result ->
+                PageResponses.redirectTo(
+                    HistoryListPage.url(caller), FlashMessage.HISTORY_IMPORTED));
+  }
+
+  private ImportFlow flow(Caller caller) {
+    HistoryContents contents = HistoryContents.of(code).orElseThrow(NotFoundException::new);
+    String title = "Import " + contents.noun();
+    String list = HistoryListPage.url(caller);
+    return new ImportFlow(
+        casework.history().importer(caller.who(), contents).orElseThrow(NotFoundException::new),
+        new ImportPage.Wording(
+            "",
+            title,
+            introduction(contents)
+                + " To correct something, change it in your file and import the file again.",
+            "Up to 5,000 rows.",
+            "",
+            "Save " + contents.noun(),
+            list + "/import/" + contents.code(),
+            list),
+        (status, view) ->
+            pages.show(
+                status,
+                ImportFlow.TEMPLATE,
+                HistoryListPage.subpage(caller, title).failing(status != 200),
+                view));
+  }
+
+  private static String introduction(HistoryContents contents) {
+    return switch (contents) {
+      case REVIEWS ->
+          "Use your own tracker, with a row for each review. It needs a reference and the date of referral, and can have"
+              + " the type, outcome, later dates and themes. Do not import columns of names or dates of birth.";
+      case FINDINGS ->
+          "Use a table with a row for each finding. It can have themes, and say which are good practice."
+              + WHICH_REVIEW;
+      case RECOMMENDATIONS ->
+          "Use a table with a row for each recommendation. If it has actions too, import it as an action plan."
+              + WHICH_REVIEW;
+      case ACTIONS ->
+          "Use your own plan, with a row for each action. It can have recommendations, agencies, dates and effects. You say"
+              + " what each status and fill colour means in each sheet. No one is emailed or given a task."
+              + WHICH_REVIEW;
+    };
+  }
+}

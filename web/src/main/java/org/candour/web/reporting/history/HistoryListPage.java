@@ -1,0 +1,92 @@
+package org.candour.web.reporting.history;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.HistoryContents;
+import org.candour.application.reporting.history.PastReviewView;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.summary.ReviewSummary;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.Pager;
+import org.candour.web.common.Urls;
+
+/**
+ * View model of the list of past reviews.
+ *
+ * @param imports the ways to import; none for the scrutineer
+ * @param onlyDue whether only those due for disposal are listed
+ */
+public record HistoryListPage(
+    String url, List<Link> imports, boolean onlyDue, long total, List<Row> rows, Pager pager) {
+  static final String TITLE = "Imported history";
+
+  /** One past review. */
+  public record Row(
+      String href,
+      String reference,
+      String title,
+      String type,
+      String received,
+      String outcome,
+      String learning) {
+    static Row of(String url, PastReviewView view) {
+      PastReview review = view.review();
+      String learning =
+          Arrays.stream(PastItem.Kind.values())
+              .filter(kind -> !review.items(kind).isEmpty())
+              .map(kind -> count(review.items(kind).size(), kind.name().toLowerCase(Locale.UK)))
+              .collect(Collectors.joining(", "));
+      return new Row(
+          url + Urls.of(review.id()),
+          review.reference(),
+          review.title(),
+          view.summary().typeName(),
+          LondonTime.format(review.dates().received()),
+          view.summary().decision().map(ReviewSummary.Decision::label).orElse("Not recorded"),
+          learning.isEmpty() ? "None imported" : learning);
+    }
+  }
+
+  static String count(long number, String noun) {
+    return String.format(Locale.UK, "%,d %s%s", number, noun, number == 1 ? "" : "s");
+  }
+
+  /** Returns the URL of the list. */
+  public static String url(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "history");
+  }
+
+  /** Returns the layout of a page below the list. */
+  static Page subpage(Caller caller, String title) {
+    return Page.of(caller, MenuSection.CASES, title).withBreadcrumbs(Link.to(TITLE, url(caller)));
+  }
+
+  static HistoryListPage of(Caller caller, ListRows.Page<PastReviewView> page, boolean onlyDue) {
+    String url = url(caller);
+    return new HistoryListPage(
+        url,
+        Arrays.stream(HistoryContents.values())
+            .filter(contents -> caller.inBusinessUnit() && !caller.closed())
+            .filter(contents -> page.total() > 0 || contents == HistoryContents.REVIEWS)
+            .map(
+                contents ->
+                    Link.to("Import " + contents.noun(), url + "/import/" + contents.code()))
+            .toList(),
+        onlyDue,
+        page.total(),
+        page.rows().stream().map(view -> Row.of(url, view)).toList(),
+        Pager.of(page, url + (onlyDue ? "?disposal=due&page=" : "?page=")));
+  }
+
+  public String heading() {
+    return count(total, "past review") + (onlyDue ? " due for disposal" : "");
+  }
+}

@@ -1,0 +1,154 @@
+package org.candour.web.reporting.periodreports;
+
+import java.util.List;
+import org.candour.application.reporting.periodreports.PeriodReportView;
+import org.candour.application.reporting.periodreports.ReportTable;
+import org.candour.application.reviews.reports.ReportText;
+import org.candour.document.chart.Chart;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.Link;
+import org.candour.web.common.SafeHtml;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+
+/**
+ * View model of an annual or highlight report.
+ *
+ * @param startHref where its matter is opened; empty unless the user can start it
+ * @param matterHref its matter's page; empty until it is started, and for the author of a section
+ * @param frozenOn empty unless its figures are frozen
+ */
+public record PeriodReportPage(
+    String title,
+    String address,
+    String state,
+    String colour,
+    String asAt,
+    boolean periodEnded,
+    String frozenOn,
+    String startHref,
+    String matterHref,
+    boolean canSend,
+    boolean whole,
+    List<Section> sections,
+    List<GapGroup> gaps,
+    List<String> differences,
+    ErrorSummary errors) {
+
+  /**
+   * One section. Its request is empty text if none is outstanding, as is its URL if it is
+   * read-only.
+   */
+  public record Section(
+      String id,
+      String heading,
+      String hint,
+      List<ReportText.Paragraph> paragraphs,
+      boolean missing,
+      String request,
+      String editHref,
+      boolean canWrite,
+      List<Table> tables) {}
+
+  /** One table, with its chart if it has one, and the page of the records behind it. */
+  public record Table(
+      ReportTable table, boolean figures, List<SafeHtml> chart, String sourcesHref) {}
+
+  /** What one section cannot yet evidence. */
+  public record GapGroup(Link section, boolean blocksSending, List<String> gaps) {}
+
+  public static PeriodReportPage of(PeriodReportView report, List<FieldError> errors) {
+    String base = Urls.of("p", report.caller().who().partnership().value());
+    boolean started = report.reference().isPresent();
+    return new PeriodReportPage(
+        report.title(),
+        url(report),
+        report.state().label(),
+        colour(report.state()),
+        LondonTime.format(report.asAt()),
+        report.asAt().equals(report.period().last()),
+        report.frozenOn().map(LondonTime::format).orElse(""),
+        !started && report.canEdit()
+            ? base
+                + Urls.of("business", report.type().id(), "open")
+                + "?period="
+                + report.period().id()
+            : "",
+        report
+            .reference()
+            .filter(reference -> report.whole())
+            .map(reference -> base + Urls.of("cases", reference))
+            .orElse(""),
+        started && report.canEdit(),
+        report.whole(),
+        report.sections().stream().map(section -> section(report, section)).toList(),
+        report.sections().stream()
+            .map(
+                section ->
+                    new GapGroup(
+                        Link.to(section.heading(), "#section-" + section.id()),
+                        section.isMissing(),
+                        report.gaps().stream()
+                            .filter(gap -> gap.section().equals(section.id()))
+                            .map(PeriodReportView.Gap::text)
+                            .toList()))
+            .filter(group -> !group.gaps().isEmpty())
+            .toList(),
+        report.differences(),
+        ErrorSummary.of(errors));
+  }
+
+  static Section section(PeriodReportView report, PeriodReportView.Section section) {
+    return new Section(
+        section.id(),
+        section.heading(),
+        section.template().hint().orElse(""),
+        ReportText.paragraphs(section.text() + section.byline().map("\n\n"::concat).orElse("")),
+        section.isMissing(),
+        section
+            .request()
+            .map(
+                asked ->
+                    "Requested from "
+                        + asked.name()
+                        + ", due "
+                        + LondonTime.format(asked.due())
+                        + ".")
+            .orElse(""),
+        section.canWrite() || report.canRequest()
+            ? url(report) + Urls.of("sections", section.id())
+            : "",
+        section.canWrite(),
+        section.tables().stream()
+            .map(
+                table ->
+                    new Table(
+                        table,
+                        table.kind() != ReportTable.Kind.LIST,
+                        table.chart().flatMap(Chart::toHtml).map(SafeHtml::new).stream().toList(),
+                        table.kind() == ReportTable.Kind.LIST
+                                && report.frozenOn().isEmpty()
+                                && table.lines().stream().allMatch(line -> line.sources().isEmpty())
+                            ? ""
+                            : url(report) + Urls.of("tables", table.id())))
+            .toList());
+  }
+
+  static String url(PeriodReportView report) {
+    return Urls.of(
+        "p",
+        report.caller().who().partnership().value(),
+        "reports",
+        report.type().id(),
+        report.period().id());
+  }
+
+  static String colour(PeriodReportView.State state) {
+    return switch (state) {
+      case NOT_STARTED -> "grey";
+      case DRAFT, AWAITING_APPROVAL -> "blue";
+      case APPROVED, PUBLISHED -> "green";
+    };
+  }
+}

@@ -1,0 +1,5 @@
+/** Pages for annual and highlight reports. */
+@NullMarked
+package org.candour.web.reporting.periodreports;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The pages of a review's report, and the partnership's letterhead. */
-@NullMarked
-package org.candour.web.reports;
-
-import org.jspecify.annotations.NullMarked;

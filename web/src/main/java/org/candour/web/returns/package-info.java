@@ -1,5 +1,0 @@
-/** Pages for asking agencies what they know, and for writing their returns. */
-@NullMarked
-package org.candour.web.returns;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,179 @@
+package org.candour.web.reviews.actions;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Map;
+import org.candour.application.Casework;
+import org.candour.application.cases.CaseView;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.http.MaxBodySize;
+import org.candour.web.assurance.learning.EarlierPanel;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CommandFormHandler;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.OutcomePage;
+import org.candour.web.common.savedforms.FormBodyFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Shows a case's recommendations with their actions, and lets the business unit add more. */
+@Path("p/{partnership}/cases/{reference}/actions")
+@Controller
+@RequestScoped
+public class ActionPlanController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  @GET
+  public Response plan(
+      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+    CaseView view = open(security);
+    return pages.show(
+        "actions/plan.vm",
+        CaseHeader.subpage(view, "Recommendations and actions")
+            .withBanner(FlashMessage.textFor(done)),
+        ActionPlanPage.of(
+            view,
+            casework.actions().ofCase(view.caller().who(), reference),
+            view.assessment().plan().recommendations().isEmpty()
+                ? Map.of()
+                : casework
+                    .learning()
+                    .view(view.caller().who(), reference)
+                    .map(EarlierPanel::ofRecommendations)
+                    .orElse(Map.of()),
+            LondonTime.dayOf(casework.now())));
+  }
+
+  /** Shows the form, preselecting an existing recommendation if the query names one. */
+  @GET
+  @Path("add")
+  public Response form(
+      @QueryParam("recommendation") @Nullable String recommendation,
+      @Context SecurityContext security) {
+    MultivaluedMap<String, String> begun = new MultivaluedHashMap<>();
+    if (recommendation != null) {
+      begun.putSingle(AddActionsForm.RECOMMENDATION, recommendation);
+    }
+    return show(200, openAsBusinessUnit(security), new FormData(begun), List.of());
+  }
+
+  @POST
+  @Path("add")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response add(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+    CaseView view = openAsBusinessUnit(security);
+    FormData formData = new FormData(form);
+    AddActionsForm addActionsForm = new AddActionsForm(formData);
+    List<FieldError> wrong = addActionsForm.errors();
+    if (!wrong.isEmpty()) {
+      return show(422, view, formData, wrong);
+    }
+    return OutcomePage.of(
+        casework
+            .cases()
+            .execute(
+                view.caller().who(),
+                reference,
+                addActionsForm.command(),
+                CommandOptionFields.options(formData)),
+        caseView ->
+            PageResponses.redirectTo(
+                CaseHeader.url(view.caller(), view.reference()) + "/actions",
+                FlashMessage.RECORDED),
+        (status, reasons) ->
+            show(
+                status,
+                openAsBusinessUnit(security),
+                formData,
+                reasons.stream().map(addActionsForm::errors).toList()));
+  }
+
+  @GET
+  @Path("recommendations/{number}")
+  public Response respondForm(
+      @PathParam("number") String number, @Context SecurityContext security) {
+    return responseHandler(number, security).show();
+  }
+
+  @POST
+  @Path("recommendations/{number}")
+  @MaxBodySize(FormBodyFilter.NARRATIVES)
+  public Response respond(
+      @PathParam("number") String number,
+      MultivaluedMap<String, String> sent,
+      @Context SecurityContext security) {
+    return responseHandler(number, security).submit(new FormData(sent));
+  }
+
+  private CommandFormHandler responseHandler(String number, SecurityContext security) {
+    CaseView view = openAsBusinessUnit(security);
+    ActionPlan plan = view.assessment().plan();
+    String url = CaseHeader.url(view.caller(), view.reference()) + "/actions";
+    return plan.recommendation("recommendation-" + number)
+        .map(
+            found ->
+                new CommandFormHandler(
+                    casework,
+                    pages,
+                    view,
+                    PlanForms.response(plan, found),
+                    url + Urls.of("recommendations", number),
+                    url))
+        .orElseThrow(NotFoundException::new);
+  }
+
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
+    return pages.show(
+        status,
+        "actions/add.vm",
+        CaseHeader.subpage(view, "Add recommendations and actions").failing(!wrong.isEmpty()),
+        AddActionsPage.of(
+            view,
+            casework.access().contacts(view.caller().who(), view.reference()),
+            formData,
+            wrong));
+  }
+
+  private CaseView open(SecurityContext security) {
+    return callers.openCase(partnership, reference, security);
+  }
+
+  /**
+   * Loads the case for the business unit. Responds with 404 to other users, and if the case has no
+   * review.
+   */
+  private CaseView openAsBusinessUnit(SecurityContext security) {
+    CaseView view = open(security);
+    if (!view.caller().inBusinessUnit() || view.assessment().reviews().isEmpty()) {
+      throw new NotFoundException();
+    }
+    return view;
+  }
+}

@@ -1,0 +1,113 @@
+package org.candour.web.reviews.actions;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.domain.criteria.Value;
+import org.candour.engine.assessment.ActionPlan;
+import org.candour.web.assurance.learning.EarlierPanel;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Badge;
+
+/**
+ * View model of a case's action plan: each recommendation with its actions, then the actions that
+ * address none.
+ *
+ * @param told the parties that the policy requires to be notified of the plan
+ * @param add the URL for adding more; empty if the user may not add any
+ */
+public record ActionPlanPage(
+    CaseHeader head, List<Part> parts, List<PlanNotificationDuties.Duty> told, String add) {
+
+  /**
+   * A recommendation with its actions.
+   *
+   * @param title empty for actions that address no recommendation
+   * @param add the URL for adding an action to it; empty if the user may not add any
+   * @param status the response to the recommendation, if the part has one
+   * @param respond the URL for recording that response; empty if the user may not
+   */
+  public record Part(
+      String title,
+      String text,
+      List<ActionLine> actions,
+      String add,
+      List<Badge> status,
+      String reason,
+      String respond,
+      List<EarlierPanel.OfRecommendation> learning) {}
+
+  static ActionPlanPage of(
+      CaseView view,
+      List<ActionView> actions,
+      Map<String, EarlierPanel.OfRecommendation> learning,
+      LocalDate today) {
+    String base = CaseHeader.url(view.caller(), view.reference()) + "/actions";
+    String add =
+        view.caller().inBusinessUnit()
+                && !view.caller().closed()
+                && view.assessment().mistake().isEmpty()
+                && !view.assessment().reviews().isEmpty()
+            ? base + "/add"
+            : "";
+    List<Part> parts = new ArrayList<>();
+    for (ActionPlan.Recommendation recommendation : view.assessment().plan().recommendations()) {
+      String id = recommendation.recommendation();
+      parts.add(
+          new Part(
+              "Recommendation " + ActionView.number(id),
+              recommendation.text().words()
+                  + recommendation.how().map(how -> " How: " + how.words()).orElse(""),
+              lines(actions, Optional.of(id), today),
+              add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
+              List.of(status(view.assessment().plan(), recommendation)),
+              reason(recommendation),
+              add.isEmpty() ? "" : base + "/recommendations/" + ActionView.number(id),
+              Stream.ofNullable(learning.get(id)).toList()));
+    }
+    List<ActionLine> others = lines(actions, Optional.empty(), today);
+    if (!others.isEmpty()) {
+      parts.add(new Part("", "", others, "", List.of(), "", "", List.of()));
+    }
+    return new ActionPlanPage(
+        CaseHeader.of(view, "/actions"), parts, PlanNotificationDuties.of(view), add);
+  }
+
+  private static Badge status(ActionPlan plan, ActionPlan.Recommendation recommendation) {
+    boolean unanswered = plan.unanswered().contains(recommendation);
+    return plan.response(recommendation)
+        .map(
+            response ->
+                unanswered
+                    ? new Badge(Badge.Look.RISK, response.label() + ", needs an action")
+                    : new Badge(
+                        recommendation.needsNoAction() ? Badge.Look.REST : Badge.Look.DONE,
+                        response.label()))
+        .orElse(
+            unanswered
+                ? new Badge(Badge.Look.RISK, "Awaiting a response")
+                : new Badge(Badge.Look.REST, "Action planned, no response recorded"));
+  }
+
+  private static String reason(ActionPlan.Recommendation recommendation) {
+    return recommendation
+            .answer()
+            .flatMap(answer -> answer.supersededBy())
+            .map(id -> "Replaced by recommendation " + ActionView.number(id) + ". ")
+            .orElse("")
+        + recommendation.reason().map(Value::words).orElse("");
+  }
+
+  private static List<ActionLine> lines(
+      List<ActionView> actions, Optional<String> recommendation, LocalDate today) {
+    return actions.stream()
+        .filter(actionView -> actionView.action().recommendation().equals(recommendation))
+        .map(actionView -> ActionLine.of(actionView, today))
+        .toList();
+  }
+}

@@ -1,0 +1,133 @@
+package org.candour.web.reviews.actions;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.MultivaluedMap;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.Optional;
+import org.candour.application.Casework;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.command.CommandOptions;
+import org.candour.application.common.request.Caller;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.domain.journal.EntryBasis;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormData;
+import org.candour.web.messaging.mail.EmailAvailability;
+import org.jspecify.annotations.Nullable;
+
+/** Lists actions across all cases, and as a printable report for a board. */
+@Path("p/{partnership}/actions")
+@Controller
+@RequestScoped
+public class ActionsController {
+  @Inject Casework casework;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject EmailAvailability email;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @QueryParam("agency")
+  @DefaultValue("")
+  String agency = "";
+
+  @QueryParam("type")
+  @DefaultValue("")
+  String type = "";
+
+  @QueryParam("which")
+  @DefaultValue("")
+  String which = "";
+
+  @QueryParam("text")
+  @DefaultValue("")
+  String text = "";
+
+  @GET
+  public Response list(
+      @QueryParam("page") @DefaultValue("1") int page,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
+    return pages.show(
+        "actions/actions.vm",
+        Page.of(caller, MenuSection.ACTIONS, "Actions").withBanner(FlashMessage.textFor(done)),
+        ActionsPage.of(
+            casework.actions().list(caller.who(), criteria, Math.max(1, page)),
+            caller,
+            criteria,
+            LondonTime.dayOf(casework.now())));
+  }
+
+  /** Sends reminders for all overdue actions, with one command per case. */
+  @POST
+  public Response remind(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    FormData formData = new FormData(form);
+    if (!caller.inBusinessUnit() || !formData.is("do", "remind")) {
+      throw new NotFoundException();
+    }
+    casework
+        .actions()
+        .overdue(caller.who())
+        .forEach(
+            (reference, actions) ->
+                casework
+                    .cases()
+                    .execute(
+                        caller.who(),
+                        reference,
+                        new ActionCommand.RemindActions(actions),
+                        terms(formData, reference)));
+    return PageResponses.redirectTo(
+        ActionsPage.base(caller) + "?which=" + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),
+        email.isEnabled(caller) ? FlashMessage.REMINDED : FlashMessage.NOT_REMINDED);
+  }
+
+  /**
+   * Derives an idempotency key for each case, so that submitting twice sends no second reminder.
+   */
+  private static CommandOptions terms(FormData formData, String reference) {
+    return new CommandOptions(
+        EntryBasis.ACT,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        formData.key().map(key -> key + "-" + reference));
+  }
+
+  /** Shows all matching actions on one page, grouped by recommendation. */
+  @GET
+  @Path("board")
+  public Response board(@Context SecurityContext security) {
+    Caller caller = callers.requireCaller(partnership, security);
+    ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
+    return pages.show(
+        "actions/board.vm",
+        Page.of(caller, MenuSection.ACTIONS, "Board report")
+            .withBreadcrumbs(ActionsPage.link(caller)),
+        BoardReportPage.of(
+            casework.actions().listAll(caller.who(), criteria),
+            caller,
+            criteria,
+            LondonTime.dayOf(casework.now())));
+  }
+}

@@ -1,0 +1,44 @@
+package org.candour.web.reviews.contacts;
+
+import java.util.Optional;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
+
+/**
+ * A person in a list, with the next contact that is owed to them.
+ *
+ * @param warning a short tag, such as "Do not contact"; empty if there is none
+ * @param next the next contact owed, or why there is none
+ * @param nextUrl where to record it; empty if none is owed
+ */
+public record ContactLine(
+    String name, String description, String url, String warning, String next, String nextUrl) {
+
+  static ContactLine of(ContactsView view, Contact person) {
+    Optional<ContactsView.StepProgress> next = view.owedTo(person).stream().findFirst();
+    return new ContactLine(
+        person.name(),
+        person.description(),
+        ContactUrls.person(view, person.id()),
+        warning(person),
+        next.map(step -> ContactsPage.stepName(view, step))
+            .orElse(person.isLeftOut() ? "Left out, with a reason" : "Nothing owed now"),
+        next.filter(step -> view.isEditable())
+            .map(step -> ContactUrls.step(view, person, step))
+            .orElse(""));
+  }
+
+  private static String warning(Contact person) {
+    if (person.doNotContact()) {
+      return "Do not contact";
+    }
+    return person.detail(ContactFields.SAFETY_WARNING).isPresent() ? "Safety warning" : "";
+  }
+
+  static String title(Contact person) {
+    return person.description().isEmpty()
+        ? person.name()
+        : person.name() + " (" + person.description() + ")";
+  }
+}

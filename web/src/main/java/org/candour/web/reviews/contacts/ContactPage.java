@@ -1,0 +1,135 @@
+package org.candour.web.reviews.contacts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.reviews.contacts.ContactLetter;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.ContactFields;
+import org.candour.engine.validation.KnownEntry;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Badge;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.AnswerLine;
+
+/**
+ * View model of one family member or practitioner.
+ *
+ * @param url the page's URL; its forms are below it
+ * @param warnings what to know before making contact
+ */
+public record ContactPage(
+    CaseHeader head,
+    String name,
+    String description,
+    String url,
+    String listUrl,
+    boolean editable,
+    boolean practitioner,
+    List<String> warnings,
+    List<AnswerLine> details,
+    List<StepLine> steps,
+    List<PromiseLine> promises,
+    List<Link> letters,
+    List<LogLine> log) {
+
+  /**
+   * One step for this person.
+   *
+   * @param url where to record it; empty if it cannot be recorded
+   */
+  public record StepLine(String name, Badge badge, String url) {}
+
+  /** One contact that was recorded. */
+  public record LogLine(String title, String when, String note) {}
+
+  static ContactPage of(ContactsView view, Contact person) {
+    String url = ContactUrls.person(view, person.id());
+    List<String> warnings = new ArrayList<>();
+    if (person.doNotContact()) {
+      warnings.add("Do not contact this person.");
+    }
+    person.detail(ContactFields.SAFETY_WARNING).ifPresent(warnings::add);
+    return new ContactPage(
+        CaseHeader.of(view.caseView(), "/contacts"),
+        person.name(),
+        person.description(),
+        url,
+        ContactUrls.list(view),
+        view.isEditable(),
+        person.isPractitioner(),
+        warnings,
+        person.fields().stream()
+            .filter(
+                field ->
+                    !Set.of(ContactFields.NAME, ContactFields.SAFETY_WARNING).contains(field.id()))
+            .flatMap(
+                field ->
+                    person
+                        .detail(field.id())
+                        .map(text -> new AnswerLine(field.label(), text))
+                        .stream())
+            .toList(),
+        view.stepsFor(person).stream().map(step -> line(view, person, step)).toList(),
+        PromiseLine.of(view, promise -> promise.member().equals(person.id())),
+        ContactLetter.availableFor(view, person).stream()
+            .map(letter -> Link.to(letter.title(), url + Urls.of("letters", letter.code())))
+            .toList(),
+        view.log(person).stream().map(known -> line(view, known)).toList());
+  }
+
+  private static StepLine line(ContactsView view, Contact person, ContactsView.StepProgress step) {
+    boolean waits = step.status().state() == StepStatus.State.WAITS;
+    Badge outstanding =
+        !step.progress().isOwed(person)
+            ? new Badge(Badge.Look.REST, "Not needed")
+            : waits
+                ? new Badge(Badge.Look.REST, "Cannot start yet")
+                : new Badge(Badge.Look.TRACK, "Owed");
+    return new StepLine(
+        ContactsPage.stepName(view, step),
+        step.progress()
+            .latest(person.id())
+            .map(
+                known ->
+                    new Badge(
+                        Badge.Look.DONE,
+                        outcome(known) + ", " + LondonTime.format(known.happened().day())))
+            .orElse(outstanding),
+        view.isEditable() && !person.isLeftOut() ? ContactUrls.step(view, person, step) : "");
+  }
+
+  private static LogLine line(ContactsView view, KnownEntry known) {
+    String title =
+        ReviewStepKey.from(known.what())
+            .flatMap(
+                key ->
+                    view.caseView()
+                        .assessment()
+                        .review(key.review())
+                        .flatMap(review -> review.type().step(key.step())))
+            .map(step -> step.taskName() + ": " + outcome(known).toLowerCase(Locale.UK))
+            .orElse("Call, visit or letter");
+    return new LogLine(
+        title,
+        known.happened().words()
+            + ", recorded by "
+            + view.name(known.entry().metadata().by().person()),
+        Optional.ofNullable(known.what().answers().get(ContactFields.NOTE))
+            .map(Value::words)
+            .orElse(""));
+  }
+
+  private static String outcome(KnownEntry known) {
+    return ContactFields.OUTCOME_FIELD.words(
+        known.what().answers().getOrDefault(ContactFields.OUTCOME, new Value.NotKnown()));
+  }
+}

@@ -1,0 +1,168 @@
+package org.candour.web.reviews.contacts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.pathway.StepItems;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.Offer;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.Promise;
+import org.candour.engine.family.Family;
+import org.candour.engine.family.FamilyMember;
+import org.candour.engine.participants.AssignedTask;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Badge;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.AnswerLine;
+
+/**
+ * View model of everyone whom the case's reviews contact.
+ *
+ * @param lead the lead contact's name; empty if none is named
+ * @param leadUrl empty if the user cannot name one
+ * @param additions links for adding people
+ * @param otherCases the other cases, among those the user can open, that this family appears in
+ */
+public record ContactsPage(
+    CaseHeader head,
+    String summary,
+    String lead,
+    String leadUrl,
+    List<ContactLine> family,
+    List<ContactLine> practitioners,
+    List<Link> additions,
+    String addPractitionerUrl,
+    List<StepLine> steps,
+    List<PromiseLine> promises,
+    List<AnswerLine> dates,
+    List<Link> otherCases) {
+
+  /**
+   * One step across everyone on its list.
+   *
+   * @param closeUrl where to say why there is no one to contact; empty unless the list is empty
+   */
+  public record StepLine(String name, String detail, Badge badge, String closeUrl) {}
+
+  static ContactsPage of(ContactsView view, List<String> otherCases) {
+    CaseView caseView = view.caseView();
+    boolean manages = view.isEditable() && caseView.caller().inBusinessUnit();
+    List<Link> additions = new ArrayList<>();
+    if (manages) {
+      additions.add(Link.to("Add a family member", ContactUrls.ofCase(view) + "/family/add"));
+    }
+    if (view.isEditable() && unlistedSubject(view).isPresent()) {
+      additions.add(
+          Link.to(
+              "Include " + caseView.family().subject().firstName().orElse("the subject"),
+              ContactUrls.person(view, Family.SUBJECT) + "/details"));
+    }
+    return new ContactsPage(
+        CaseHeader.of(caseView, "/contacts"),
+        summary(view),
+        view.lead().map(view::name).orElse(""),
+        manages ? ContactUrls.list(view) + "/lead" : "",
+        lines(view, StepItems.ForEach.FAMILY_MEMBER),
+        lines(view, StepItems.ForEach.PRACTITIONER),
+        additions,
+        view.isEditable() ? ContactUrls.list(view) + "/practitioner" : "",
+        view.steps().stream().map(step -> line(view, step)).toList(),
+        PromiseLine.of(view, promise -> true),
+        view.datesAhead().stream()
+            .map(date -> new AnswerLine(LondonTime.format(date.day()), date.description()))
+            .toList(),
+        otherCases.stream()
+            .map(
+                reference ->
+                    Link.to(reference, CaseHeader.url(caseView.caller(), reference) + "/contacts"))
+            .toList());
+  }
+
+  /** A living subject joins the list when they are given contact details. */
+  static Optional<Contact> unlistedSubject(ContactsView view) {
+    FamilyMember subject = view.caseView().family().subject();
+    return subject.hasDied() || view.contacts().person(Family.SUBJECT).isPresent()
+        ? Optional.empty()
+        : Optional.of(
+            new Contact(
+                Family.SUBJECT, subject.displayName(), "Subject of review", 0, false, Map.of()));
+  }
+
+  /** Returns a sentence that says how much is owed. */
+  public static String summary(ContactsView view) {
+    long people =
+        view.contacts().people().stream().filter(person -> !view.owedTo(person).isEmpty()).count();
+    long promises = view.contacts().promises().stream().filter(Promise::isOpen).count();
+    String owed =
+        people == 0
+            ? "No contact is owed now."
+            : "Contact is owed to " + people + (people == 1 ? " person." : " people.");
+    return promises == 0
+        ? owed
+        : owed + " " + promises + (promises == 1 ? " promise is" : " promises are") + " open.";
+  }
+
+  private static List<ContactLine> lines(ContactsView view, StepItems.ForEach list) {
+    return view.contacts().in(list).stream().map(person -> ContactLine.of(view, person)).toList();
+  }
+
+  /** Names the review too if more than one has contacts. */
+  static String stepName(ContactsView view, ContactsView.StepProgress step) {
+    boolean several =
+        view.steps().stream()
+            .anyMatch(other -> !other.review().review().equals(step.review().review()));
+    return step.status().step().taskName() + (several ? ": " + step.review().type().name() : "");
+  }
+
+  private static StepLine line(ContactsView view, ContactsView.StepProgress step) {
+    String name = stepName(view, step);
+    if (!step.isOpen()) {
+      return new StepLine(
+          name,
+          "",
+          step.status().isDone()
+              ? new Badge(Badge.Look.DONE, "Completed")
+              : new Badge(Badge.Look.REST, "Cannot start yet"),
+          "");
+    }
+    Badge badge =
+        step.status().due().stream()
+            .filter(due -> due.isOpen() && due.dueBefore().isPresent())
+            .min(StepDeadline.SOONEST)
+            .map(due -> Badge.of(due, view.caseView().assessment().about()))
+            .orElse(
+                new Badge(
+                    Badge.Look.TRACK,
+                    step.progress().lastContact().isPresent() ? "In progress" : "Not started"));
+    if (step.progress().people().isEmpty()) {
+      boolean offered =
+          view.isEditable()
+              && view.caseView()
+                  .theirs()
+                  .contains(
+                      new AssignedTask(
+                          step.review().review(), step.status().step().id(), Offer.Act.DO));
+      return new StepLine(
+          name,
+          "No one has been listed yet.",
+          badge,
+          offered
+              ? CaseHeader.stepsUrl(ContactUrls.ofCase(view), step.review().review())
+                  + Urls.of(step.status().step().id(), "do")
+                  + "?manual=true"
+              : "");
+    }
+    return new StepLine(
+        name,
+        "Still owed to " + Sentence.and(step.owedTo().stream().map(Contact::name).toList()) + ".",
+        badge,
+        "");
+  }
+}

@@ -1,0 +1,48 @@
+package org.candour.web.reviews.contacts;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.contacts.Contact;
+import org.candour.engine.contacts.Promise;
+import org.candour.web.common.Badge;
+
+/**
+ * A promise in a list.
+ *
+ * @param outcome what was done about it; empty while it is open
+ * @param closeUrl empty if it cannot be closed
+ */
+public record PromiseLine(String text, String to, String outcome, Badge badge, String closeUrl) {
+
+  /** Lists open promises first, soonest first. */
+  static List<PromiseLine> of(ContactsView view, Predicate<Promise> wanted) {
+    return view.contacts().promises().stream()
+        .filter(wanted)
+        .sorted(
+            Comparator.comparing((Promise promise) -> !promise.isOpen()).thenComparing(Promise::by))
+        .map(
+            promise ->
+                new PromiseLine(
+                    promise.text().words(),
+                    "To "
+                        + view.contacts()
+                            .person(promise.member())
+                            .map(Contact::name)
+                            .orElse("a person no longer listed")
+                        + ", by "
+                        + LondonTime.format(promise.by()),
+                    promise.outcome().map(Value::words).orElse(""),
+                    promise.isOpen()
+                        ? Badge.due(
+                            LondonTime.endOf(promise.by()), view.caseView().assessment().about())
+                        : new Badge(Badge.Look.DONE, "Closed"),
+                    promise.isOpen() && view.isEditable()
+                        ? ContactUrls.promise(view, promise)
+                        : ""))
+        .toList();
+  }
+}

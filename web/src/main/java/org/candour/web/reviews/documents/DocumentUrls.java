@@ -1,0 +1,38 @@
+package org.candour.web.reviews.documents;
+
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.Caller;
+import org.candour.application.reviews.documents.DocumentTemplate;
+import org.candour.domain.pathway.ReviewDocument;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.documents.DocumentVersion;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+
+/** The URLs of a review's documents and of the policy's templates. */
+public final class DocumentUrls {
+  private DocumentUrls() {}
+
+  /** Returns the page of one document. */
+  public static String page(Caller caller, String reference, String review, String document) {
+    return CaseHeader.url(caller, reference) + Urls.of("reviews", review, "documents", document);
+  }
+
+  static String download(CaseView view, DocumentVersion version) {
+    return CaseHeader.url(view.caller(), view.reference()) + Urls.of("files", version.file().id());
+  }
+
+  static String templates(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "document-templates");
+  }
+
+  /** Returns the template of the framework version that a review uses; empty if it has none. */
+  static String template(Caller caller, ReviewStatus review, ReviewDocument document) {
+    return document.rules().template().isEmpty()
+        ? ""
+        : templates(caller)
+            + Urls.of(review.type().id(), DocumentTemplate.idOf(document))
+            + "?version="
+            + review.version();
+  }
+}

@@ -1,0 +1,84 @@
+package org.candour.web.reviews.documents;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FilesView;
+import org.candour.application.cases.letters.Addressee;
+import org.candour.application.cases.letters.LettersView;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.files.FilesPage;
+import org.candour.web.cases.letters.LettersPage;
+import org.candour.web.common.Urls;
+import org.candour.web.reviews.reports.LetterheadPage;
+import org.candour.web.reviews.reports.ReportSummary;
+
+/**
+ * View model of a case's documents.
+ *
+ * @param packs links to the packs of the case's meetings and reviews
+ * @param papers links to the papers that the framework compiles from answers
+ * @param letterheadHref the URL for setting the letterhead; empty if the user cannot
+ */
+public record DocumentsPage(
+    CaseHeader head,
+    List<ReportSummary> reports,
+    List<Item> packs,
+    List<Item> papers,
+    LettersPage letters,
+    FilesPage files,
+    String letterheadHref) {
+
+  /** A link with a line of detail. */
+  public record Item(String name, String detail, String href) {}
+
+  static DocumentsPage of(FilesView files) {
+    CaseView view = files.inCase().orElseThrow();
+    String base = CaseHeader.url(view.caller(), view.reference());
+    return new DocumentsPage(
+        CaseHeader.of(view, "/documents"),
+        view.assessment().reviews().stream()
+            .flatMap(review -> ReportSummary.of(view, review).stream())
+            .toList(),
+        packs(view, base),
+        view.papers().stream()
+            .filter(paper -> paper.against().isEmpty())
+            .map(
+                paper ->
+                    new Item(
+                        paper.paper().name(),
+                        paper.draftUntil().isPresent() ? "Draft" : "",
+                        base + Urls.of("reviews", paper.review(), "papers", paper.paper().id())))
+            .toList(),
+        LettersPage.of(new LettersView(view, Addressee.all(view))),
+        FilesPage.of(files),
+        view.caller().inBusinessUnit() ? LetterheadPage.url(view.caller()) : "");
+  }
+
+  private static List<Item> packs(CaseView view, String base) {
+    Stream<Item> ofMeetings =
+        view.meetings().stream()
+            .map(
+                meeting ->
+                    new Item(
+                        "Meeting pack",
+                        meeting.bodyName() + ", " + meeting.startsAt().words(),
+                        Urls.of(
+                            "p",
+                            view.caller().who().partnership().value(),
+                            "meetings",
+                            meeting.body(),
+                            meeting.meeting(),
+                            "packs")));
+    Stream<Item> ofReviews =
+        view.assessment().reviews().stream()
+            .filter(review -> view.reads(review.review()))
+            .map(
+                review ->
+                    new Item(
+                        "Case pack",
+                        review.type().name(),
+                        base + Urls.of("reviews", review.review(), "packs")));
+    return Stream.concat(ofMeetings, ofReviews).distinct().toList();
+  }
+}

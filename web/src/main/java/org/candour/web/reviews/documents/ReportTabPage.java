@@ -1,0 +1,78 @@
+package org.candour.web.reviews.documents;
+
+import java.util.List;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.documents.DocumentView;
+import org.candour.application.reviews.documents.DocumentsView;
+import org.candour.domain.time.LondonTime;
+import org.candour.web.cases.CaseHeader;
+
+/** View model of a case's Report tab: the documents of each review and where they stand. */
+public record ReportTabPage(CaseHeader head, List<Review> reviews, String templatesHref) {
+
+  /** The documents of one review. */
+  public record Review(String name, List<Card> documents) {}
+
+  /**
+   * One document.
+   *
+   * @param versions the approved version and the latest; for agencies' documents, the latest of
+   *     each
+   * @param comments how far its comments have come; empty if it has not been circulated
+   */
+  public record Card(
+      String name, String href, String owner, List<VersionLine> versions, String comments) {}
+
+  static ReportTabPage of(DocumentsView all) {
+    CaseView view = all.caseView();
+    return new ReportTabPage(
+        CaseHeader.of(view, "/report"),
+        view.assessment().reviews().stream()
+            .map(
+                review ->
+                    new Review(
+                        review.type().name(),
+                        all.of(review.review()).stream()
+                            .map(document -> card(view, document))
+                            .toList()))
+            .filter(review -> !review.documents().isEmpty())
+            .toList(),
+        DocumentUrls.templates(view.caller()));
+  }
+
+  private static Card card(CaseView view, DocumentView document) {
+    List<DocumentView.Version> current =
+        document.versions().stream()
+            .filter(version -> version.status() != DocumentView.Status.REPLACED)
+            .toList();
+    return new Card(
+        document.document().name(),
+        DocumentUrls.page(
+            view.caller(), view.reference(), document.review(), document.document().id()),
+        document.document().step().owner().said(),
+        (current.isEmpty() ? document.latest().stream() : current.stream())
+            .map(version -> VersionLine.of(view, version))
+            .toList(),
+        comments(document));
+  }
+
+  private static String comments(DocumentView document) {
+    long count = document.comments().stream().filter(comment -> !comment.event().nothing()).count();
+    return document.rounds().stream()
+        .reduce((earlier, later) -> later)
+        .map(
+            round ->
+                "Last day for comments: "
+                    + LondonTime.format(round.round().event().closes())
+                    + "."
+                    + (count == 0
+                        ? ""
+                        : " "
+                            + count
+                            + (count == 1 ? " comment, " : " comments, ")
+                            + (document.unanswered() == 0
+                                ? "all answered."
+                                : document.unanswered() + " not answered.")))
+        .orElse("");
+  }
+}

@@ -1,0 +1,73 @@
+package org.candour.web.reviews.publication;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.reviews.publication.PublicationService;
+import org.candour.application.reviews.publication.PublicationView;
+import org.candour.domain.journal.ReviewStepKey;
+import org.candour.http.Heavy;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.FlashMessage;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageResponses;
+import org.candour.web.common.form.FormData;
+import org.jspecify.annotations.Nullable;
+
+/** Shows a case's Publication tab. */
+@Path("p/{partnership}/cases/{reference}/publication")
+@Controller
+@RequestScoped
+public class PublicationController {
+  @Inject PublicationService publications;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+
+  @PathParam("partnership")
+  String partnership = "";
+
+  @PathParam("reference")
+  String reference = "";
+
+  /** Shows the tab. {@code open} selects the release whose form is shown, as review/step. */
+  @GET
+  @Heavy
+  public Response tab(
+      @QueryParam("open") @DefaultValue("") String open,
+      @QueryParam("done") @Nullable String done,
+      @Context SecurityContext security) {
+    Optional<PublicationView> found =
+        publications.view(PageCallerResolver.tenantUser(partnership, security), reference);
+    if (found.isEmpty()) {
+      CaseView view = callers.openCase(partnership, reference, security);
+      if (view.toDeclare().isEmpty()) {
+        throw new NotFoundException();
+      }
+      return PageResponses.redirectTo(
+          DeclarationLinks.url(view.caller(), view.reference(), PublicationUrls.tab(view)));
+    }
+    String[] key = open.split("/", 2);
+    return pages.show(
+        "publication/publication.vm",
+        CaseHeader.subpage(found.get().caseView(), "Publication")
+            .withBanner(FlashMessage.textFor(done)),
+        PublicationPage.of(
+            found.get(),
+            key.length == 2 ? Optional.of(new ReviewStepKey(key[0], key[1])) : Optional.empty(),
+            FormData.empty(),
+            List.of()));
+  }
+}

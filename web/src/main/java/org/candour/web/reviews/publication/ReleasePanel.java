@@ -1,0 +1,353 @@
+package org.candour.web.reviews.publication;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.publication.ReleaseRow;
+import org.candour.application.reviews.publication.PublicationView;
+import org.candour.application.reviews.publication.ReleaseSearch;
+import org.candour.application.reviews.publication.ReleaseView;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.journal.PublicationEvent;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.documents.Gaps;
+import org.candour.engine.publication.PublicationChecklist;
+import org.candour.engine.publication.ReleaseDraft;
+import org.candour.engine.publication.ReleaseStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.ReasonView;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.CommandOptionFields;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.candour.web.common.form.Question;
+import org.candour.web.meetings.MeetingTaskLinks;
+
+/**
+ * View model of what one step publishes. Absent texts and URLs are empty.
+ *
+ * @param next the form to show: PREPARE, SUBMIT, CONFIRM, PUBLISH, OPEN or NONE
+ * @param progress who has done what with the draft
+ * @param ruledOut why nothing is to be published
+ * @param published the edition that is public, if any
+ */
+public record ReleasePanel(
+    String heading,
+    String status,
+    String colour,
+    String next,
+    String action,
+    String openHref,
+    String pastHref,
+    List<String> progress,
+    List<ReasonView> ruledOut,
+    List<ReasonView> problems,
+    List<ChecklistLine> checklist,
+    List<ReleaseArticle> preview,
+    List<ReleaseSearch> search,
+    List<CorrectionGuide> guide,
+    String matchReason,
+    List<Published> published,
+    List<String> editions,
+    Form form,
+    boolean forAgencies) {
+
+  /** One line of the checklist. */
+  public record ChecklistLine(
+      String name, String detail, String href, String status, String colour, ReasonView rule) {}
+
+  /**
+   * The edition that is public.
+   *
+   * @param href its public address
+   * @param staysUntil the earliest day for removing it
+   */
+  public record Published(
+      ReleaseArticle article,
+      String href,
+      String staysUntil,
+      boolean canManage,
+      boolean canKeep,
+      boolean kept) {}
+
+  /** The inputs of the panel's form. */
+  public record Form(
+      long draft,
+      List<Question.Pick> checkers,
+      String reason,
+      boolean looked,
+      boolean hosted,
+      boolean reportsOnly,
+      String owner,
+      String address,
+      List<Question> questions,
+      CommandOptionFields options) {}
+
+  static ReleasePanel of(
+      PublicationView view,
+      ReleaseView release,
+      boolean active,
+      FormData form,
+      List<FieldError> errors) {
+    CaseView caseView = view.caseView();
+    ReleaseStatus status = release.status();
+    Tag tag = tag(release);
+    String next = next(view, release);
+    boolean unpublished = status.editions().isEmpty() && !release.isRuledOut();
+    return new ReleasePanel(
+        view.releases().stream().anyMatch(other -> !other.review().equals(release.review()))
+            ? release.step().step().taskName() + ": " + release.review().type().name()
+            : release.step().step().taskName(),
+        tag.text(),
+        tag.colour(),
+        active || next.equals("PREPARE") || next.equals("NONE") ? next : "OPEN",
+        PublicationUrls.release(caseView, release),
+        PublicationUrls.tab(caseView)
+            + "?open="
+            + Urls.encode(status.key().review() + "/" + status.key().step()),
+        unpublished && release.canManage() && release.step().state() == StepStatus.State.OPEN
+            ? MeetingTaskLinks.manualUrl(
+                CaseHeader.url(caseView.caller(), caseView.reference()),
+                status.key().review(),
+                status.key().step())
+            : "",
+        progress(caseView, release),
+        release.isRuledOut() && status.editions().isEmpty() ? ruledOut(release) : List.of(),
+        ReasonView.of(release.problems()),
+        unpublished && release.step().state() != StepStatus.State.MET
+            ? release.checklist().stream().map(item -> line(caseView, item)).toList()
+            : List.of(),
+        status
+            .draft()
+            .filter(draft -> !release.isRuledOut())
+            .map(draft -> ReleaseArticle.preview(view, release, draft))
+            .stream()
+            .toList(),
+        release.search().stream().toList(),
+        release.canManage() ? CorrectionGuide.of(caseView, release) : List.of(),
+        status
+            .submitted()
+            .map(sent -> ReleaseDraft.text(sent, PublicationEvent.MATCH_REASON))
+            .orElse(""),
+        release
+            .published()
+            .filter(row -> !row.withdrawn())
+            .map(row -> published(view, release, row))
+            .stream()
+            .toList(),
+        editions(caseView, status),
+        form(view, release, form, errors),
+        release.rules().toEveryAgency());
+  }
+
+  private record Tag(String text, String colour) {}
+
+  private static Tag tag(ReleaseView release) {
+    ReleaseStatus status = release.status();
+    if (status.draft().isEmpty() || release.isRuledOut()) {
+      if (status.latest().isPresent()) {
+        return status.live().isPresent()
+            ? new Tag(release.rules().toEveryAgency() ? "Sent" : "Published", "green")
+            : new Tag("Withdrawn", "red");
+      }
+      if (release.step().state() == StepStatus.State.MET) {
+        return release.review().withoutReport().contains(status.key().step())
+            ? new Tag("Report missing", "red")
+            : new Tag("Recorded as published", "yellow");
+      }
+      return new Tag(release.isRuledOut() ? "Not to be published" : "Not started", "grey");
+    }
+    return switch (status.stage()) {
+      case AWAITING_CONFIRMATION -> new Tag("Awaiting confirmation", "yellow");
+      case CHANGES_REQUESTED -> new Tag("Changes requested", "yellow");
+      case CONFIRMED -> new Tag("Confirmed", "blue");
+      case PREPARED, NO_DRAFT -> new Tag("In progress", "blue");
+    };
+  }
+
+  private static String next(PublicationView view, ReleaseView release) {
+    ReleaseStatus status = release.status();
+    Caller caller = view.caseView().caller();
+    if (release.isRuledOut() || caller.closed() || view.caseView().erased().isPresent()) {
+      return "NONE";
+    }
+    boolean ready = release.search().isPresent() && !release.hasNewMatches();
+    if (status.stage() == ReleaseStatus.Stage.AWAITING_CONFIRMATION
+        && ready
+        && status.assignee().equals(Optional.of(caller.who().person()))) {
+      return "CONFIRM";
+    }
+    if (!release.canManage()) {
+      return "NONE";
+    }
+    if (release.search().isEmpty()) {
+      return "PREPARE";
+    }
+    return status.stage() == ReleaseStatus.Stage.CONFIRMED && ready ? "PUBLISH" : "SUBMIT";
+  }
+
+  private static List<String> progress(CaseView view, ReleaseView release) {
+    ReleaseStatus status = release.status();
+    List<String> lines = new ArrayList<>();
+    status.draft().ifPresent(draft -> lines.add("Prepared " + by(view, draft.entry()) + "."));
+    status
+        .submitted()
+        .ifPresent(
+            sent -> lines.add("Sent to " + name(view, sent.checker()) + " for confirmation."));
+    status
+        .response()
+        .ifPresent(
+            entry ->
+                lines.add(
+                    status.stage() == ReleaseStatus.Stage.CONFIRMED
+                        ? "Confirmed " + by(view, entry) + "."
+                        : "Changes requested "
+                            + by(view, entry)
+                            + ": "
+                            + ReleaseDraft.text(entry.what(), PublicationEvent.REASON)));
+    if (release.hasNewMatches()) {
+      lines.add(
+          "The search now finds more details than it did then, so the publication must be confirmed again.");
+    }
+    if (status.editions().isEmpty() && release.step().state() == StepStatus.State.MET) {
+      lines.add(Gaps.WITHOUT_RELEASE);
+    }
+    return lines;
+  }
+
+  private static List<String> editions(CaseView view, ReleaseStatus status) {
+    List<String> lines = new ArrayList<>();
+    for (ReleaseStatus.Edition edition : status.editions()) {
+      lines.add(
+          ("Edition "
+                  + (lines.size() + 1)
+                  + " published "
+                  + by(view, edition.entry())
+                  + ". "
+                  + edition.content().editionNote())
+              .strip());
+    }
+    status
+        .withdrawal()
+        .ifPresent(
+            entry ->
+                lines.add(
+                    (((PublicationEvent.ReleaseWithdrawn) entry.what()).urgent()
+                            ? "Withdrawn urgently "
+                            : "Withdrawn ")
+                        + by(view, entry)
+                        + ". "
+                        + ReleaseDraft.text(entry.what(), PublicationEvent.REASON)));
+    return lines;
+  }
+
+  private static String by(CaseView view, JournalEntry entry) {
+    return "by "
+        + name(view, entry.metadata().by().person())
+        + " on "
+        + LondonTime.format(entry.metadata().happened().day());
+  }
+
+  private static String name(CaseView view, PersonId person) {
+    return view.names().getOrDefault(person.value(), person.value());
+  }
+
+  /**
+   * Names the decisions that led away from publication, if the engine gives no reason of its own.
+   */
+  private static List<ReasonView> ruledOut(ReleaseView release) {
+    if (!release.step().waitsFor().isEmpty()) {
+      return ReasonView.of(release.step().waitsFor());
+    }
+    return release
+        .step()
+        .step()
+        .guard()
+        .prerequisites()
+        .flatMap(after -> release.review().step(after.step()).stream())
+        .filter(step -> step.state() == StepStatus.State.MET)
+        .map(
+            step ->
+                ReasonView.of(
+                    Reason.of(
+                        step.step().rule(),
+                        step.step().name()
+                            + step.outcomeLabel()
+                                .filter(label -> !label.isEmpty())
+                                .map(": "::concat)
+                                .orElse("")
+                            + ".")))
+        .toList();
+  }
+
+  private static ChecklistLine line(CaseView view, PublicationChecklist.Item item) {
+    boolean done = item.state() == PublicationChecklist.State.DONE;
+    boolean blocks = item.state() == PublicationChecklist.State.MISSING;
+    return new ChecklistLine(
+        item.name(),
+        item.detail(),
+        !done && item.step().isPresent()
+            ? CaseHeader.url(view.caller(), view.reference()) + "/steps"
+            : "",
+        done ? "Completed" : blocks ? "Needed first" : "Also to do",
+        done ? "green" : blocks ? "yellow" : "grey",
+        ReasonView.of(item.rule()));
+  }
+
+  private static Published published(PublicationView view, ReleaseView release, ReleaseRow row) {
+    Caller caller = view.caseView().caller();
+    ReleaseArticle article = ReleaseArticle.of(caller.who().partnership(), row, view.themes());
+    if (release.status().live().filter(ReleaseStatus.Edition::isPublic).isEmpty()) {
+      return new Published(
+          article.withoutLinks(),
+          Urls.of("p", caller.who().partnership().value(), "learning", "shared", row.id()),
+          "",
+          release.canManage(),
+          false,
+          false);
+    }
+    return new Published(
+        view.publicPage() ? article : article.withoutLinks(),
+        view.publicPage()
+            ? PublicationUrls.publicRelease(caller.who().partnership(), row.id())
+            : "",
+        release.earliestRemoval().map(LondonTime::format).orElse(""),
+        release.canManage(),
+        caller.inBusinessUnit() && !release.status().kept(),
+        release.status().kept());
+  }
+
+  private static Form form(
+      PublicationView view, ReleaseView release, FormData form, List<FieldError> errors) {
+    CaseView caseView = view.caseView();
+    boolean reportsOnly = !release.ownsStep() && release.step().state() != StepStatus.State.MET;
+    return new Form(
+        release.status().draft().map(ReleaseDraft::number).orElse(0L),
+        release.checkers().stream()
+            .map(
+                person ->
+                    new Question.Pick(
+                        person.value(), name(caseView, person), form.is("checker", person.value())))
+            .sorted(Comparator.comparing(Question.Pick::label))
+            .toList(),
+        form.text("reason"),
+        form.is("looked", "yes"),
+        !form.is("hosted", "no"),
+        reportsOnly,
+        release.step().step().owner().said(),
+        form.is("do", "publish")
+            ? form.text("address")
+            : release.status().latest().map(ReleaseStatus.Edition::address).orElse(""),
+        release.questions(caseView.assessment().facts()).stream()
+            .map(question -> Question.of(question, form, errors))
+            .toList(),
+        CommandOptionFields.of(
+            form, errors.stream().anyMatch(FieldError::yields), caseView.tag(), errors));
+  }
+}

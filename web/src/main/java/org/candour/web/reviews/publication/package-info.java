@@ -1,0 +1,5 @@
+/** The Publication tab of a case, and the public page with its feed. */
+@NullMarked
+package org.candour.web.reviews.publication;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,43 @@
+package org.candour.web.reviews.reports;
+
+import java.util.List;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.store.reports.LetterheadRow;
+import org.candour.web.common.Urls;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+
+/**
+ * View model of the letterhead form.
+ *
+ * @param saved the letterhead as it is printed now
+ * @param logoHref the URL of the current logo; empty if there is none
+ */
+public record LetterheadPage(
+    String action,
+    String partnership,
+    LetterheadRow saved,
+    String logoHref,
+    String address,
+    String telephone,
+    String email,
+    ErrorSummary errors) {
+
+  /** Returns the URL of the page. */
+  public static String url(Caller caller) {
+    return Urls.of("p", caller.who().partnership().value(), "letterhead");
+  }
+
+  static LetterheadPage of(
+      Caller caller, LetterheadRow saved, LetterheadRow entered, List<FieldError> errors) {
+    return new LetterheadPage(
+        url(caller),
+        caller.framework().name(),
+        saved,
+        saved.hasLogo() ? url(caller) + "/logo" : "",
+        entered.address(),
+        entered.telephone(),
+        entered.email(),
+        ErrorSummary.of(errors));
+  }
+}

@@ -1,0 +1,116 @@
+package org.candour.web.reviews.reports;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.letters.LetterKind;
+import org.candour.application.reviews.reports.ReportView;
+import org.candour.domain.pathway.ReportTemplate;
+import org.candour.engine.assessment.ReviewStatus;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.engine.reports.ReportStatus;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+
+/**
+ * A link to a review's report with its status, for the pages that lead to it.
+ *
+ * @param colour the colour of the status tag
+ * @param description a sentence on what the report needs
+ * @param action the text of a button that opens the report
+ */
+public record ReportSummary(
+    String name,
+    String recipient,
+    String href,
+    String status,
+    String colour,
+    String description,
+    String action,
+    boolean signedOff,
+    List<Link> downloads) {
+
+  /** Empty if the review has no report that the user may read. */
+  public static Optional<ReportSummary> of(CaseView view, ReviewStatus review) {
+    return review
+        .type()
+        .report()
+        .filter(template -> ReportView.isAvailable(view, review))
+        .map(template -> of(view, review, template));
+  }
+
+  /** Returns the report that a step sends, if there is one that the user may read. */
+  public static Optional<ReportSummary> sentAt(CaseView view, String review, String step) {
+    return view.assessment()
+        .review(review)
+        .filter(
+            found ->
+                found.type().report().filter(report -> report.sentAt().contains(step)).isPresent())
+        .flatMap(found -> of(view, found));
+  }
+
+  /** Returns the URL of a review's report, given the URL of its case. */
+  public static String url(String caseUrl, String review) {
+    return caseUrl + Urls.of("reviews", review, "report");
+  }
+
+  private static String describe(ReportStatus.State state, String recipient) {
+    return "The report for the "
+        + recipient
+        + switch (state) {
+          case DRAFT ->
+              " is drafted from the case record. The chair signs it off before it is sent.";
+          case AWAITING_SIGN_OFF -> " has been sent to the chair for sign-off.";
+          case CHANGES_REQUESTED -> " needs changes before the chair will sign it off.";
+          case SIGNED_OFF -> " has been signed off.";
+        };
+  }
+
+  private static ReportSummary of(CaseView view, ReviewStatus review, ReportTemplate template) {
+    String caseUrl = CaseHeader.url(view.caller(), view.reference());
+    String href = url(caseUrl, review.review());
+    String letter =
+        caseUrl + Urls.of("reviews", review.review(), "letters", LetterKind.NATIONAL.code());
+    ReportStatus status = ReportStatus.of(review.review(), view.history());
+    boolean signs = status.awaitedChair().equals(Optional.of(view.caller().who().person()));
+    boolean signedOff = status.state() == ReportStatus.State.SIGNED_OFF;
+    String editing =
+        view.caller().inBusinessUnit() && status.awaitedChair().isEmpty() && !signedOff
+            ? "Edit the report"
+            : "Read the report";
+    boolean notNeeded =
+        status.state() == ReportStatus.State.DRAFT
+            && template.sentAt().stream()
+                .flatMap(id -> review.step(id).stream())
+                .allMatch(step -> step.state() == StepStatus.State.NOT_ASKED);
+    return new ReportSummary(
+        template.name(),
+        template.recipient(),
+        href,
+        switch (status.state()) {
+          case DRAFT -> notNeeded ? "Not needed" : "Draft";
+          case AWAITING_SIGN_OFF -> "Awaiting sign-off";
+          case CHANGES_REQUESTED -> "Changes requested";
+          case SIGNED_OFF -> "Signed off";
+        },
+        switch (status.state()) {
+          case DRAFT -> "grey";
+          case AWAITING_SIGN_OFF -> "blue";
+          case CHANGES_REQUESTED -> "yellow";
+          case SIGNED_OFF -> "green";
+        },
+        notNeeded
+            ? "Your policy does not require this case to be reported to the "
+                + template.recipient()
+                + "."
+            : describe(status.state(), template.recipient()),
+        signs ? "Sign off the report" : editing,
+        signedOff,
+        List.of(
+            Link.to("Report (Word)", href + "/download/word"),
+            Link.to("Report (PDF)", href + "/download/pdf"),
+            Link.to("Covering letter (Word)", letter),
+            Link.to("Covering letter (PDF)", letter + "?format=pdf")));
+  }
+}

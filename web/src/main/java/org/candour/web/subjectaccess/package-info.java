@@ -1,5 +1,0 @@
-/** The pages on which the business unit answers a subject access request. */
-@NullMarked
-package org.candour.web.subjectaccess;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,307 @@
+package org.candour.web.work.worklist;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Inject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.candour.application.Casework;
+import org.candour.application.cases.returns.PendingReturnApproval;
+import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.minutes.MinutesView;
+import org.candour.application.policy.DraftView;
+import org.candour.application.policy.SetupTaskState;
+import org.candour.application.reviews.publication.MeetingPublisher;
+import org.candour.application.work.home.Attention;
+import org.candour.application.work.home.HomeView;
+import org.candour.config.prose.PlainPolicy;
+import org.candour.domain.framework.Framework;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.reports.ReportTask;
+import org.candour.proof.ByteString;
+import org.candour.web.assurance.learning.SharedLearningLine;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.policy.ApprovalResponseFormatter;
+import org.candour.web.policy.tasks.OpenQuestions;
+import org.candour.web.reviews.documents.DocumentUrls;
+
+/** Finds what needs a user's attention besides their tasks, as links. */
+@ApplicationScoped
+public class AttentionLinks {
+  @Inject Casework casework;
+
+  /** Describing a whole policy is slow, so it is done once for each partnership's framework. */
+  private final Map<PartnershipId, OpenSentences> openSentences = new ConcurrentHashMap<>();
+
+  /** The hashes of the questions that a framework leaves open. */
+  private record OpenSentences(Framework framework, List<ByteString> hashes) {}
+
+  /** Returns everything for the home page: approvals first, then administration. */
+  List<Link> all(Caller caller, HomeView.Pending pending, Attention attention) {
+    return Stream.of(
+            referredTexts(caller, attention.referredTexts()),
+            approvals(caller, pending, attention.approvals()),
+            accessRequests(caller, pending),
+            accounts(caller, attention.accounts()),
+            attention.learning().stream().map(SharedLearningLine::task).toList(),
+            returnedDrafts(caller, attention.returnedDraft()),
+            attention.inheritedChanges() ? versionsWithWithdrawnChanges(caller) : List.<Link>of(),
+            setupTasks(caller, attention.setup()),
+            failedMail(caller, attention.failedMail()),
+            failedWebhooks(caller, attention.failedWebhooks()))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /**
+   * Returns the reports, policy changes, minutes, meeting records and returns that await approval.
+   */
+  static List<Link> approvals(
+      Caller caller, HomeView.Pending pending, Attention.Approvals documents) {
+    return Stream.of(
+            reports(caller, pending),
+            drafts(caller, pending),
+            policyVersion(caller, pending),
+            minutes(caller, documents.minutes()),
+            publicMeetings(caller, documents.meetings()),
+            meetingRecords(caller, pending),
+            returnApprovals(caller, documents.returns()))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Link> reports(Caller caller, HomeView.Pending pending) {
+    return pending.reports().stream()
+        .map(
+            task ->
+                Link.to(
+                    task.name()
+                        + (task.kind() == ReportTask.Kind.WRITE_SECTION ? " for " : " for case ")
+                        + task.reference()
+                        + task.dueDate().map(day -> ", due " + LondonTime.format(day)).orElse(""),
+                    CaseHeader.url(caller, task.reference())
+                        + (task.isPublication()
+                            ? Urls.of("publication")
+                            : Urls.of("reviews", task.review(), "report"))))
+        .toList();
+  }
+
+  private static List<Link> drafts(Caller caller, HomeView.Pending pending) {
+    return pending.drafts().stream()
+        .map(
+            task ->
+                Link.to(
+                    task.name()
+                        + ", case "
+                        + task.reference()
+                        + task.closes().map(day -> ", due " + LondonTime.format(day)).orElse(""),
+                    DocumentUrls.page(caller, task.reference(), task.review(), task.document())))
+        .toList();
+  }
+
+  private static List<Link> policyVersion(Caller caller, HomeView.Pending pending) {
+    return pending.policyVersion().stream()
+        .map(
+            version ->
+                Link.to(
+                    "Approve or return version " + version + " of the policy",
+                    Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
+                        + "/"
+                        + version))
+        .toList();
+  }
+
+  private static List<Link> meetingRecords(Caller caller, HomeView.Pending pending) {
+    return pending.records().stream()
+        .map(
+            record ->
+                Link.to(
+                    (record.waits() ? "Confirm" : "Check")
+                        + " the record of the meeting on case "
+                        + record.reference()
+                        + ", recorded on "
+                        + LondonTime.format(LondonTime.dayOf(record.recorded())),
+                    CaseHeader.url(caller, record.reference())
+                        + Urls.of("history", Long.toString(record.place()), "meeting")))
+        .toList();
+  }
+
+  private static List<Link> accessRequests(Caller caller, HomeView.Pending pending) {
+    return pending.accessRequests().stream()
+        .map(
+            request ->
+                Link.to(
+                    request.name() + " has asked for access to case " + request.reference(),
+                    CaseHeader.url(caller, request.reference()) + "/access"))
+        .toList();
+  }
+
+  /** Accounts that used an invitation link and have no access until they are confirmed. */
+  private static List<Link> accounts(Caller caller, int waiting) {
+    return waiting == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Confirm or decline "
+                    + waiting
+                    + (waiting == 1 ? " account" : " accounts")
+                    + " waiting to join the partnership",
+                Urls.of("p", caller.who().partnership().value(), "people") + "#accounts"));
+  }
+
+  /** Links to minutes awaiting confirmation or returned for changes. */
+  private static List<Link> minutes(Caller caller, List<MinutesView.Waiting> minutes) {
+    return minutes.stream()
+        .map(
+            waiting ->
+                Link.to(
+                    (waiting.back() ? "Change the returned minutes: " : "Confirm the minutes: ")
+                        + waiting.bodyName()
+                        + ", "
+                        + waiting.startsAt().words(),
+                    Urls.of("p", caller.who().partnership().value(), "meetings")
+                        + Urls.of(waiting.body(), waiting.meeting(), "minutes")))
+        .toList();
+  }
+
+  /** Links to agency returns in manager approval, shown to both the author and the manager. */
+  private static List<Link> returnApprovals(Caller caller, List<PendingReturnApproval> returns) {
+    return returns.stream()
+        .map(
+            pendingReturnApproval ->
+                Link.to(
+                    pendingReturnApproval.says(),
+                    Urls.of("p", caller.who().partnership().value(), "cases")
+                        + Urls.of(
+                            pendingReturnApproval.at().reference(),
+                            "reviews",
+                            pendingReturnApproval.at().review())
+                        + Urls.of(
+                            "steps",
+                            pendingReturnApproval.at().step(),
+                            "return",
+                            pendingReturnApproval.at().agency())))
+        .toList();
+  }
+
+  /** Links to a returned policy draft, shown to its authors until it is resubmitted. */
+  private static List<Link> returnedDrafts(Caller caller, Optional<DraftView> returned) {
+    return returned.filter(draft -> draft.isBy(caller.who().person())).stream()
+        .flatMap(
+            draft ->
+                ApprovalResponseFormatter.all(draft.returned(), draft.names()).stream().limit(1))
+        .map(
+            says ->
+                Link.to(
+                    "Your policy change was returned. " + says,
+                    Urls.of("p", caller.who().partnership().value(), "policy", "draft")))
+        .toList();
+  }
+
+  /**
+   * Links to policy versions, not yet in force, that still contain the changes of a withdrawn
+   * version.
+   */
+  private List<Link> versionsWithWithdrawnChanges(Caller caller) {
+    return casework.versions().toLookAt(caller.who()).stream()
+        .map(
+            inheritedChanges ->
+                Link.to(
+                    "Version "
+                        + inheritedChanges.of()
+                        + " of the policy was withdrawn. Version "
+                        + inheritedChanges.version()
+                        + " still includes its changes, from "
+                        + LondonTime.format(inheritedChanges.from()),
+                    Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
+                        + "/"
+                        + inheritedChanges.version()))
+        .toList();
+  }
+
+  private static List<Link> referredTexts(Caller caller, int waiting) {
+    return waiting == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Check "
+                    + waiting
+                    + (waiting == 1 ? " shared text" : " shared texts")
+                    + " that may identify a person",
+                Urls.of("p", caller.who().partnership().value(), "text-to-check")));
+  }
+
+  private static List<Link> publicMeetings(Caller caller, List<MeetingPublisher.Waiting> meetings) {
+    return meetings.stream()
+        .map(
+            waiting ->
+                Link.to(
+                    "Confirm and publish: " + waiting.title(),
+                    Urls.of(
+                        "p",
+                        caller.who().partnership().value(),
+                        "meetings",
+                        waiting.body(),
+                        waiting.meeting(),
+                        "public")))
+        .toList();
+  }
+
+  private static List<Link> failedMail(Caller caller, int failed) {
+    return failed == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                failed + (failed == 1 ? " email" : " emails") + " could not be sent",
+                Urls.of("p", caller.who().partnership().value(), "mail") + "#not-sent"));
+  }
+
+  private static List<Link> failedWebhooks(Caller caller, int failed) {
+    return failed == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                failed
+                    + (failed == 1 ? " update" : " updates")
+                    + " could not be sent to an integration",
+                Urls.of("p", caller.who().partnership().value(), "callbacks") + "#not-told"));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // a framework is parsed once, and is large to compare
+  private List<ByteString> openSentences(Caller caller) {
+    OpenSentences known = openSentences.get(caller.who().partnership());
+    if (known == null || known.framework() != caller.framework()) {
+      known =
+          new OpenSentences(
+              caller.framework(),
+              OpenQuestions.of(PlainPolicy.of(caller.framework()), Set.of()).sentences());
+      openSentences.put(caller.who().partnership(), known);
+    }
+    return known.hashes();
+  }
+
+  /** Links to the remaining setup tasks of a partnership that started from a template. */
+  private List<Link> setupTasks(Caller caller, Optional<SetupTaskState> setup) {
+    long open =
+        setup.map(SetupTaskState::acceptedUnchanged).stream()
+            .flatMap(
+                dismissed ->
+                    openSentences(caller).stream().filter(hash -> !dismissed.contains(hash)))
+            .count();
+    return open == 0
+        ? List.of()
+        : List.of(
+            Link.to(
+                "Finish setting up your policy: "
+                    + open
+                    + (open == 1 ? " point" : " points")
+                    + " to set or confirm",
+                Urls.of("p", caller.who().partnership().value(), "policy", "tasks")));
+  }
+}

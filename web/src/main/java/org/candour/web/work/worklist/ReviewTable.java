@@ -1,0 +1,217 @@
+package org.candour.web.work.worklist;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.progress.OpenTaskRow;
+import org.candour.application.common.store.progress.ReviewProgressRow;
+import org.candour.application.common.store.progress.ReviewProgressRow.Phase;
+import org.candour.application.work.home.HomeView;
+import org.candour.application.work.home.LiveReviews;
+import org.candour.domain.rule.Sentence;
+import org.candour.domain.time.EventTime;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.progress.ClockSnapshot;
+import org.candour.engine.progress.StatutoryClock;
+import org.candour.web.cases.CaseDates;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.common.Urls;
+import org.candour.web.reviews.reports.ReportSummary;
+
+/**
+ * View model for the table of live reviews.
+ *
+ * @param note says that only the most urgent are shown; empty if all are
+ */
+public record ReviewTable(String heading, String note, String allCases, List<Group> groups) {
+  private static final String PREPARE = "Prepare for the meeting";
+  private static final int MAX_DOTS = 8;
+  private static final int MAX_SEGMENTS = 31;
+
+  /** The reviews in one phase, most urgent first. */
+  public record Group(String heading, List<Row> rows) {}
+
+  /**
+   * One review. A link with an empty URL is shown as text.
+   *
+   * @param details the reference and type, where the name and group heading do not give them
+   * @param clock its clock, if one is running
+   * @param dots one for each agency asked; empty if there are too many to draw
+   * @param nextDue when the next task is due; its text is empty if it has no due date
+   */
+  public record Row(
+      String name,
+      String href,
+      String details,
+      String stage,
+      String outcome,
+      List<Clock> clock,
+      int received,
+      int requested,
+      List<Dot> dots,
+      Link meeting,
+      Link nextTask,
+      DueLabel nextDue) {}
+
+  /**
+   * A clock bar.
+   *
+   * @param length the width of the drawing, in the clock's units
+   * @param used the width to fill, in the same units
+   * @param segmented whether there is room to draw each unit separately
+   */
+  public record Clock(
+      String position, DueLabel due, int length, String used, boolean segmented, String colour) {}
+
+  /** An agency's return, at an x coordinate. */
+  public record Dot(int x, boolean received) {}
+
+  static ReviewTable of(HomeView view) {
+    LiveReviews reviews = view.reviews();
+    return new ReviewTable(
+        reviews.total() == 0
+            ? "Live reviews"
+            : Sentence.capitalise(Counts.of(reviews.total(), ListRows.COUNT_CAP, "live review")),
+        reviews.total() > reviews.rows().size() && !reviews.rows().isEmpty()
+            ? "Showing the " + reviews.rows().size() + " most urgent."
+            : "",
+        Urls.of("p", view.caller().who().partnership().value(), "cases") + "?status=open",
+        Stream.of(Phase.INITIAL, Phase.FOLLOW_UP)
+            .map(phase -> group(phase, view))
+            .filter(group -> !group.rows().isEmpty())
+            .toList());
+  }
+
+  private static Group group(Phase phase, HomeView view) {
+    List<LiveReviews.Review> reviews =
+        view.reviews().rows().stream()
+            .filter(review -> review.progress().phase() == phase)
+            .toList();
+    List<String> types = reviews.stream().map(LiveReviews.Review::typeName).distinct().toList();
+    List<String> limits =
+        reviews.stream()
+            .map(review -> review.progress().clock().map(ReviewTable::limit).orElse(""))
+            .distinct()
+            .toList();
+    boolean named = phase == Phase.INITIAL && types.size() == 1;
+    String name =
+        named
+            ? types.get(0)
+            : phase == Phase.INITIAL ? "From referral to decision" : "After the decision";
+    return new Group(
+        name + (limits.size() == 1 && !limits.get(0).isEmpty() ? ": " + limits.get(0) : ""),
+        reviews.stream().map(review -> row(review, !named, view)).toList());
+  }
+
+  private static String limit(ClockSnapshot clock) {
+    return Counts.of(
+        clock.length(), clock.unit().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+  }
+
+  private static Row row(LiveReviews.Review review, boolean withType, HomeView view) {
+    ReviewProgressRow progress = review.progress();
+    String href = CaseHeader.url(view.caller(), review.reference());
+    boolean named = view.caller().inBusinessUnit() && !review.subject().isEmpty();
+    return new Row(
+        named ? review.subject() : TaskLine.about(review.subject(), review.reference()),
+        href,
+        Stream.of(
+                named ? review.reference() : "", progress.nameOr(withType ? review.typeName() : ""))
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining(", ")),
+        progress.stageLabel(),
+        progress.outcomeName(),
+        review.clock().map(reading -> clock(reading, view.now())).stream().toList(),
+        progress.returnsReceived(),
+        progress.returnsRequested(),
+        IntStream.range(0, progress.returnsRequested() > MAX_DOTS ? 0 : progress.returnsRequested())
+            .mapToObj(i -> new Dot(6 + 15 * i, i < progress.returnsReceived()))
+            .toList(),
+        meeting(review, href, view),
+        review
+            .nextTask()
+            .map(next -> nextTask(next, review.reference(), view))
+            .orElse(Link.to("No open tasks", "")),
+        review
+            .nextTask()
+            .filter(next -> !taskName(next, view).equals(PREPARE))
+            .flatMap(
+                next ->
+                    next.task()
+                        .dueAt()
+                        .map(
+                            due ->
+                                DueLabel.of(due, next.task().target(), next.lateBy(), view.now())))
+            .orElse(new DueLabel("", "")));
+  }
+
+  private static Clock clock(ClockSnapshot.Reading reading, Instant now) {
+    ClockSnapshot clock = reading.clock();
+    String position =
+        (clock.unit() == StatutoryClock.Unit.MONTH ? "Month " : "Day ") + reading.position();
+    DueLabel due = DueLabel.of(clock.dueBefore(), clock.target(), Optional.empty(), now);
+    return new Clock(
+        reading.position() == 0
+            ? "Day 1 is " + CaseDates.brief(reading.firstDay(), LondonTime.dayOf(now))
+            : reading.position() > clock.length() ? position : position + " of " + clock.length(),
+        reading.passed() ? new DueLabel(due.text(), "late") : due,
+        clock.length(),
+        String.format(Locale.ROOT, "%.2f", reading.elapsed() * clock.length()),
+        clock.length() <= MAX_SEGMENTS,
+        reading.passed() ? "late" : due.urgency());
+  }
+
+  private static Link meeting(LiveReviews.Review review, String caseUrl, HomeView view) {
+    if (review.meeting().isEmpty()) {
+      if (!review.needsMeeting()) {
+        return Link.to("None", "");
+      }
+      return view.caller().inBusinessUnit() && !view.caller().closed()
+          ? Link.to("Book a meeting", caseUrl + "/meetings")
+          : Link.to("Not booked", "");
+    }
+    EventTime starts = review.meeting().get().starts();
+    LocalDate today = LondonTime.dayOf(view.now());
+    String day = CaseDates.brief(starts.day(), today);
+    if (starts.day().isBefore(today)) {
+      return Link.to((review.needsMeeting() ? "Was due " : "Held ") + day, "");
+    }
+    return Link.to(starts.dayOnly() ? day : day + ", " + LondonTime.formatTime(starts.start()), "");
+  }
+
+  private static Link nextTask(LiveReviews.NextTask next, String reference, HomeView view) {
+    boolean runs = view.caller().inBusinessUnit();
+    if (next.reportTask().isPresent()) {
+      String caseUrl = CaseHeader.url(view.caller(), reference);
+      return Link.to(
+          next.reportTask().get(), runs ? ReportSummary.url(caseUrl, next.task().review()) : "");
+    }
+    if (next.agencies().isEmpty()) {
+      return Link.to(
+          taskName(next, view), runs ? TaskLine.href(view.caller(), reference, next.task()) : "");
+    }
+    String who =
+        next.agencies().size() == 1 ? next.agencies().get(0) : next.agencies().size() + " agencies";
+    return runs && next.task().isOverdue(view.now())
+        ? Link.to("Chase " + who, CaseHeader.url(view.caller(), reference))
+        : Link.to("Waiting for " + who, "");
+  }
+
+  /** Until its meeting starts, a decision is named as the case overview names it. */
+  private static String taskName(LiveReviews.NextTask next, HomeView view) {
+    OpenTaskRow task = next.task();
+    if (task.kind() != OpenTaskRow.Kind.MEETING || !view.caller().inBusinessUnit()) {
+      return task.name();
+    }
+    return next.meeting()
+        .map(meeting -> view.now().isBefore(meeting.startsAt()) ? PREPARE : task.name())
+        .orElse("Book a meeting");
+  }
+}

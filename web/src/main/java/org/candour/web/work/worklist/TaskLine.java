@@ -1,0 +1,102 @@
+package org.candour.web.work.worklist;
+
+import java.time.Instant;
+import java.util.Optional;
+import org.candour.application.common.journal.JournalWriter;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.common.store.progress.OpenTaskRow;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Urls;
+
+/**
+ * A task in a short list.
+ *
+ * @param about the case, body or partnership that it belongs to
+ * @param agency the agency that owes it, for a user who acts for several; otherwise empty
+ */
+public record TaskLine(String name, String href, String about, String agency, DueLabel due) {
+
+  static TaskLine of(ListRows.WorkRow row, Caller caller, Instant now) {
+    boolean passed = !now.isBefore(row.dueBefore());
+    boolean action =
+        row.task().filter(task -> task.kind() == ListRows.Task.Kind.ACTION).isPresent();
+    boolean awaitsCheck =
+        !row.overdue()
+            && row.stands().isPresent()
+            && (action
+                || row.task().filter(task -> task.step().equals(JournalWriter.LOOK)).isPresent());
+    return new TaskLine(
+        row.stepName(),
+        href(row, caller),
+        row.reference().isEmpty()
+            ? row.title()
+            : about(row.task().map(ListRows.Task::subject).orElse(""), row.reference()),
+        caller.agencies().size() > 1 && !action ? row.owesName() : "",
+        awaitsCheck
+            ? new DueLabel(row.stands().orElseThrow(), "soon")
+            : DueLabel.of(row.dueBefore(), passed && !row.overdue(), Optional.empty(), now));
+  }
+
+  static TaskLine of(ListRows.OpenTask task, Caller caller, Instant now) {
+    OpenTaskRow row = task.row();
+    return new TaskLine(
+        row.name(),
+        href(caller, task.reference(), row),
+        about(task.subject(), task.reference()),
+        caller.agencies().size() > 1
+                || !caller.agencies().contains(row.responsibleParty().replaceFirst("^agency:", ""))
+            ? task.agency()
+            : "",
+        row.dueAt()
+            .map(due -> DueLabel.of(due, row.target(), Optional.empty(), now))
+            .orElseGet(() -> DueLabel.waiting(row.waitingSince(), now)));
+  }
+
+  static String about(String subject, String reference) {
+    return subject.isEmpty() ? reference : subject + ", " + reference;
+  }
+
+  /** Returns the URL that leads to the page where a task is done. */
+  static String href(Caller caller, String reference, OpenTaskRow task) {
+    return stepUrl(
+        caller, reference, task.review().isEmpty() ? "case" : task.review(), task.step());
+  }
+
+  /** Links to the task in its case or, for a recurring task, to its duty or body. */
+  static String href(ListRows.WorkRow row, Caller caller) {
+    String base = Urls.of("p", caller.who().partnership().value());
+    if (row.outside().isPresent()) {
+      ListRows.Outside outside = row.outside().get();
+      return base
+          + outside
+              .duty()
+              .map(duty -> "/duties#duty-" + duty)
+              .orElseGet(() -> Urls.of("bodies", outside.body()));
+    }
+    String caseUrl = CaseHeader.url(caller, row.reference());
+    return row.task()
+        .map(
+            task ->
+                switch (task.kind()) {
+                  case STEP ->
+                      stepUrl(caller, row.reference(), task.review().orElse("case"), task.step());
+                  case ACTION -> caseUrl + Urls.of("actions", ActionView.number(task.step()));
+                  case OWN -> caseUrl + "/notes#note-" + task.step();
+                })
+        .orElse(caseUrl);
+  }
+
+  /**
+   * An agency contact starts at the request, which says who it is about and who will read the
+   * reply.
+   */
+  private static String stepUrl(Caller caller, String reference, String review, String step) {
+    String caseUrl = CaseHeader.url(caller, reference);
+    return caller.role() == PrimaryRole.AGENCY_CONTACT
+        ? caseUrl
+        : caseUrl + Urls.of("task", review, step);
+  }
+}

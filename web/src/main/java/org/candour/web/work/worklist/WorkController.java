@@ -1,0 +1,87 @@
+package org.candour.web.work.worklist;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.mvc.Controller;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.NotFoundException;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import jakarta.ws.rs.core.Context;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.SecurityContext;
+import java.util.List;
+import org.candour.application.Casework;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.work.home.HomeService;
+import org.candour.application.work.home.HomeView;
+import org.candour.web.common.Link;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.PageClock;
+import org.candour.web.common.PageResponses;
+
+/** Serves the home page and, when a filter or page number is given, the full task list. */
+@Path("p/{partnership}/work")
+@Controller
+@RequestScoped
+public class WorkController {
+  @Inject Casework casework;
+  @Inject AttentionLinks attention;
+  @Inject PageCallerResolver callers;
+  @Inject PageResponses pages;
+  @Inject PageClock clock;
+
+  @GET
+  public Response show(
+      @PathParam("partnership") String partnership,
+      @QueryParam("whose") @DefaultValue("") String whose,
+      @QueryParam("due") @DefaultValue("") String due,
+      @QueryParam("page") @DefaultValue("0") int page,
+      @Context SecurityContext security) {
+    if (whose.isEmpty() && due.isEmpty() && page == 0) {
+      return home(PageCallerResolver.tenantUser(partnership, security));
+    }
+    return tasks(
+        callers.requireCaller(partnership, security),
+        new ListRows.WorkFilter(!whose.equals("all"), ListRows.WorkFilter.Due.of(due)),
+        Math.max(1, page));
+  }
+
+  private Response home(TenantUser user) {
+    HomeService.WithAttention home =
+        casework.home().viewWithAttention(user).orElseThrow(NotFoundException::new);
+    HomeView view = home.view();
+    HomePage page =
+        HomePage.of(view, attention.all(view.caller(), view.pending(), home.attention()));
+    Page frame = Page.of(view.caller(), MenuSection.WORK, page.title());
+    return view.caller().role() == PrimaryRole.REVIEWER
+        ? pages.show(
+            page.template(),
+            frame,
+            ReviewerHomePage.of(
+                page, view, casework.commissions().assignedTo(user).orElse(List.of())))
+        : pages.show(page.template(), frame, page);
+  }
+
+  private Response tasks(Caller caller, ListRows.WorkFilter filter, int page) {
+    ListRows.Work work = casework.lists().work(caller.who(), filter, page);
+    boolean withUndated = filter.due() == ListRows.WorkFilter.Due.ALL && page == 1;
+    Page frame = Page.of(caller, MenuSection.WORK, "Tasks");
+    return pages.show(
+        "worklist/work.vm",
+        frame.withBreadcrumbs(Link.to("Home", frame.home())),
+        WorkPage.of(
+            work,
+            withUndated ? casework.lists().undatedTasks(caller.who(), filter.mine()) : List.of(),
+            caller,
+            filter,
+            clock.instant()));
+  }
+}

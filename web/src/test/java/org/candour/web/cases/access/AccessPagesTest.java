@@ -1,0 +1,254 @@
+package org.candour.web.cases.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.access.AccessView;
+import org.candour.application.common.command.AccessCommand;
+import org.candour.application.common.request.Caller;
+import org.candour.application.work.home.BusinessUnitContact;
+import org.candour.domain.journal.AccessEvent.AnswerAgreed;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.domain.time.AtInstant;
+import org.candour.engine.access.AccessDecision;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.ErrorSummary;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The case access pages")
+class AccessPagesTest {
+  private static final Caller DESK = CasePageFixture.all().findFirst().orElseThrow().caller();
+
+  private static FormData formData(String... pairs) {
+    MultivaluedHashMap<String, String> form = new MultivaluedHashMap<>();
+    for (int i = 0; i < pairs.length; i += 2) {
+      form.add(pairs[i], pairs[i + 1]);
+    }
+    return new FormData(form);
+  }
+
+  private static AccessView.Representative representative(
+      String person, String name, boolean contact) {
+    return new AccessView.Representative(
+        person, name, "Officer", contact, false, Optional.empty(), Optional.empty());
+  }
+
+  private static final AccessView.AgencyRepresentatives POLICE =
+      new AccessView.AgencyRepresentatives(
+          "police",
+          "The <police>",
+          List.of(),
+          List.of(representative("p-2", "Bob", false)),
+          List.of(representative("p-2", "Bob", false), representative("p-4", "Di", false)),
+          Optional.of("p-4"),
+          true);
+
+  private static AccessView view(boolean answers, boolean declares) {
+    AtInstant when = new AtInstant(CasePageFixture.NOW);
+    return new AccessView(
+        "T-1",
+        "Child <F>",
+        List.of(POLICE),
+        List.of(
+            new AccessView.Reader(
+                "p-1",
+                "Ann",
+                "Manager",
+                List.of(new AccessDecision.AccessReason("Manager", true, Optional.empty())),
+                Optional.empty())),
+        List.of(new AccessView.Waiting("p-2", "Bob", "Officer", Optional.of("<b>why</b>"), when)),
+        List.of(new AccessView.Excluded("p-3", "Cy", when)),
+        Map.of("p-1", "Ann", "p-2", "Bob", "p-3", "Cy"),
+        answers,
+        Optional.empty(),
+        declares,
+        "tag");
+  }
+
+  private static String render(AccessView view, List<FieldError> wrong) {
+    return TestPageRenderer.page(
+        "access/access.vm",
+        Page.of(DESK, MenuSection.CASES, "Who can see this case"),
+        AccessPage.of(
+            view,
+            "/p/x/cases/T-1",
+            FormData.empty(),
+            wrong,
+            Optional.of(
+                new BusinessUnitContact(
+                    "Grace Field", "business manager", Optional.of("01632 960118")))));
+  }
+
+  @Test
+  void show_requests_readers_and_conflicts_to_a_user_who_manages_access() {
+    String html = render(view(true, true), List.of());
+    assertTrue(html.contains("&lt;b&gt;why&lt;/b&gt;"), html);
+    assertTrue(html.contains("action=\"/p/x/cases/T-1/access/give\""), html);
+    assertTrue(html.contains("name=\"until-p-2-day\""), html);
+    assertTrue(html.contains("action=\"/p/x/cases/T-1/access/conflict-ended\""), html);
+    assertFalse(html.contains("<option value=\"p-3\""), "has a conflict already");
+  }
+
+  @Test
+  void offer_no_answer_to_a_user_who_may_not_give_one() {
+    String html = render(view(false, true), List.of());
+    assertFalse(html.contains("/access/give"), html);
+    assertTrue(html.contains("/access/conflict\""), html);
+    assertFalse(render(view(true, false), List.of()).contains("/access/conflict\""));
+  }
+
+  @Test
+  void show_an_error_next_to_the_request_it_concerns() {
+    AccessForm form = new AccessForm("give", formData("person", "p-2"));
+    List<FieldError> wrong = form.errors();
+    assertEquals(List.of("until-p-2"), wrong.stream().map(FieldError::control).toList());
+    String html = render(view(true, true), wrong);
+    assertTrue(html.contains("Enter the date on which their access should end"), html);
+    assertEquals("until-p-2", form.errors(Reason.input("until", "Too late.")).control());
+    assertEquals(
+        List.of("person"),
+        new AccessForm("conflict", formData()).errors().stream().map(FieldError::control).toList());
+  }
+
+  @Test
+  void ask_a_member_of_a_body_for_their_own_part() {
+    PersonId bob = new PersonId("p-2");
+    AccessForm refuses = new AccessForm("refuse", formData("person", "p-2", "reason", "No need."));
+    assertTrue(refuses.isAnswer());
+    assertEquals(
+        new AccessCommand.AgreeOnAccess(
+            bob, AnswerAgreed.Reply.REFUSE, Optional.empty(), "No need."),
+        AccessCommand.AgreeOnAccess.asMemberAgreement(refuses.command()));
+    AccessForm conflict = new AccessForm("conflict", formData("person", "p-2"));
+    assertFalse(conflict.isAnswer());
+  }
+
+  @Test
+  void parse_one_command_at_a_time() {
+    PersonId bob = new PersonId("p-2");
+    assertEquals(
+        new AccessCommand.RefuseAccess(bob, "No need."),
+        new AccessForm("refuse", formData("person", "p-2", "reason", "No need.")).command());
+    assertEquals(
+        new AccessCommand.EndConflict(bob, ""),
+        new AccessForm("conflict-ended", formData("person", "p-2")).command());
+    FormData given =
+        formData(
+            "person",
+            "p-2",
+            "until-p-2-day",
+            "9",
+            "until-p-2-month",
+            "4",
+            "until-p-2-year",
+            "2026");
+    assertEquals(
+        new AccessCommand.GiveAccess(bob, java.time.LocalDate.of(2026, 4, 9)),
+        new AccessForm("give", given).command());
+  }
+
+  @Test
+  void show_who_answers_for_an_agency_and_propose_its_contact() {
+    String html = render(view(true, true), List.of());
+    assertTrue(html.contains("The case can be opened by Bob, until you set"), html);
+    assertTrue(html.contains("ring Grace Field on"), html);
+    assertTrue(html.contains("action=\"/p/x/cases/T-1/access/contact\""), html);
+    assertTrue(html.contains("<option value=\"p-4\" selected>Di, Officer"), html);
+    assertFalse(html.contains("/access/no-longer"), "nobody was named");
+  }
+
+  @Test
+  void show_an_agency_contact_only_their_own_colleagues() {
+    AccessView.AgencyRepresentatives agencyRepresentatives =
+        new AccessView.AgencyRepresentatives(
+            "police",
+            "The police",
+            List.of(representative("p-2", "Bob", true), representative("p-4", "Di", false)),
+            List.of(),
+            List.of(representative("p-5", "Ed", false)),
+            Optional.empty(),
+            false);
+    AccessView all = view(false, false);
+    String html =
+        render(
+            new AccessView(
+                all.reference(),
+                all.title(),
+                List.of(agencyRepresentatives),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                false,
+                Optional.empty(),
+                false,
+                "tag"),
+            List.of());
+    assertTrue(html.contains("<strong>Bob</strong>, contact"), html);
+    assertTrue(html.contains("name=\"person\" value=\"p-4\""), html);
+    assertFalse(html.contains("name=\"person\" value=\"p-2\""), "the business unit ends that");
+    assertFalse(html.contains("/access/contact"), html);
+    assertFalse(html.contains("Open to"), html);
+    assertFalse(html.contains("conflict of interest"), html);
+  }
+
+  @Test
+  void read_who_answers_for_an_agency() {
+    PersonId di = new PersonId("p-4");
+    assertEquals(
+        new AccessCommand.TakePart(di, "police", true),
+        new AccessForm("contact", formData("person", "p-4", "agency", "police")).command());
+    assertEquals(
+        new AccessCommand.EndPart(di, "police"),
+        new AccessForm("no-longer", formData("person", "p-4", "agency", "police")).command());
+    assertEquals(
+        List.of("answers-police"),
+        new AccessForm("answers", formData("agency", "police"))
+            .errors().stream().map(FieldError::control).toList());
+  }
+
+  @Test
+  void ask_by_reference_and_reason() {
+    String html =
+        TestPageRenderer.page(
+            "access/ask.vm",
+            Page.of(DESK, MenuSection.CASES, "Request access to a case"),
+            new AccessRequestPage(
+                "/p/x/ask-access",
+                "/p/x/cases",
+                "T-<1>",
+                "",
+                "key-12345",
+                ErrorSummary.of(List.of(FieldError.input("reason", "Enter why")))));
+    assertTrue(html.contains("T-&lt;1&gt;"), html);
+    assertTrue(html.contains("href=\"#reason\""), html);
+  }
+
+  @Test
+  void remove_access_from_a_user_who_declares_a_conflict() {
+    String html =
+        TestPageRenderer.page(
+            "access/conflict.vm",
+            Page.of(DESK, MenuSection.CASES, "Declare a conflict of interest"),
+            new ConflictPage(
+                "Child <F>",
+                "/p/x/cases/T-1/conflict",
+                "/p/x/cases/T-1",
+                "",
+                "key-12345",
+                ErrorSummary.of(List.of())));
+    assertTrue(html.contains("Declare the conflict and withdraw"), html);
+  }
+}

@@ -1,0 +1,96 @@
+package org.candour.web.cases.notes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.notes.PrivateNote;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The Notes tab")
+class NotesPageTest {
+  private static final LocalDate TODAY = LocalDate.of(2026, 3, 16);
+  private static final PrivateNote TASK =
+      new PrivateNote(
+          "a", "Ring <Jo>.", CasePageFixture.NOW, Optional.of(TODAY.plusDays(1)), false);
+  private static final PrivateNote NOTE =
+      new PrivateNote("b", "Ask Sam.", CasePageFixture.NOW, Optional.empty(), false);
+
+  private static String render(
+      Optional<PrivateNote> changed, FormData formData, List<FieldError> wrong) {
+    CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
+    return TestPageRenderer.page(
+        "notes/notes.vm",
+        CaseHeader.subpage(view, "Notes"),
+        NotesPage.of(view, List.of(TASK, NOTE), changed, formData, wrong, TODAY));
+  }
+
+  private static FormData formData(String... fields) {
+    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
+    for (int i = 0; i < fields.length; i += 2) {
+      sent.putSingle(fields[i], fields[i + 1]);
+    }
+    return new FormData(sent);
+  }
+
+  @Test
+  void has_what_is_to_be_done_above_the_notes() {
+    String html = render(Optional.empty(), FormData.empty(), List.of());
+    assertTrue(html.contains("Ring &lt;Jo&gt;."), html);
+    assertTrue(html.contains("Due tomorrow"), html);
+    assertTrue(html.indexOf("Your tasks") < html.indexOf("Ask Sam."), html);
+  }
+
+  @Test
+  void prefills_the_form_with_the_note_being_edited() {
+    String html = render(Optional.of(TASK), FormData.empty(), List.of());
+    assertTrue(html.contains("Change your private note"), html);
+    assertTrue(html.contains("name=\"by-day\" type=\"text\" value=\"17\""), html);
+  }
+
+  @Test
+  void keeps_what_was_typed_and_says_what_is_missing() {
+    FormData formData =
+        formData(
+            "do",
+            "write",
+            "note",
+            "c",
+            "text",
+            "",
+            "by-day",
+            "31",
+            "by-month",
+            "2",
+            "by-year",
+            "2026");
+    PrivateNoteForm form = new PrivateNoteForm(formData, Optional.empty());
+    assertEquals(List.of("text", "by"), form.validate().stream().map(FieldError::control).toList());
+    String html = render(Optional.empty(), formData, form.validate());
+    assertTrue(html.contains("Enter your note"), html);
+    assertTrue(html.contains("The due date must be a real date"), html);
+    assertTrue(html.contains("name=\"note\" value=\"c\""), html);
+  }
+
+  @Test
+  void marks_a_task_done_without_its_text() {
+    PrivateNoteForm form =
+        new PrivateNoteForm(formData("do", "done", "note", "a"), Optional.of(TASK));
+    assertEquals(TASK.text(), form.text());
+    assertEquals(TASK.by(), form.dueDate());
+    assertTrue(form.done());
+    assertFalse(form.removes());
+  }
+}

@@ -1,0 +1,152 @@
+package org.candour.web.cases.returns;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.ChronologyTarget;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.cases.returns.ReturnView.Saved;
+import org.candour.application.cases.returns.ReturnViewFixture;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportSource;
+import org.candour.application.common.imports.TableImporter;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.form.Field;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.time.OnDate;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The pages of a chronology")
+class ChronologyPagesTest {
+  private static final Field ASKED =
+      Chronology.field(
+          "chronology", "What was done?", Optional.empty(), Optional.of("No contact"), Map.of());
+  private static final Map<String, Value> LATE = entry(2, "Seen <b>at</b> home");
+  private static final Map<String, Value> EARLY = entry(1, "Not seen");
+
+  private static Map<String, Value> entry(int day, String event) {
+    return Map.of(
+        Chronology.DAY, new Value.Moment(new OnDate(LocalDate.of(2026, 1, day))),
+        Chronology.EVENT, new Value.Text(event));
+  }
+
+  private static ReturnView asking(Value saved) {
+    CaseView view =
+        CasePageFixture.all()
+            .map(casePageFixture -> casePageFixture.advance().view())
+            .filter(caseView -> step(caseView).isPresent())
+            .findFirst()
+            .orElseThrow();
+    return ReturnViewFixture.of(
+        view,
+        new ReturnLocator(
+            view.reference(), "review-1", step(view).orElseThrow().step().id(), "police"),
+        "The police",
+        step(view).orElseThrow(),
+        List.of(new PathwayQuestion(ASKED, Optional.empty(), Set.of(), Optional.empty(), Set.of())),
+        Optional.empty(),
+        List.of(new Saved("chronology", saved, "Sam Field", CasePageFixture.NOW, 7)),
+        Optional.empty());
+  }
+
+  private static Optional<StepStatus> step(CaseView view) {
+    return view.assessment().reviews().get(0).steps().stream()
+        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .findFirst();
+  }
+
+  private static DraftChronology rows(Value saved) {
+    return DraftChronology.of(asking(saved)).orElseThrow();
+  }
+
+  private static Value saved(ReturnCommand command) {
+    ReturnCommand.SaveReturn save = (ReturnCommand.SaveReturn) command;
+    assertEquals(7, save.seen().get("chronology"));
+    return save.answers().get("chronology");
+  }
+
+  @Test
+  void keep_its_entries_in_date_order() {
+    DraftChronology draftChronology = rows(new Value.Rows(List.of(LATE)));
+    Value both = saved(draftChronology.save(all -> List.of(all.get(0), EARLY)));
+    assertEquals(new Value.Rows(List.of(EARLY, LATE)), both);
+    assertEquals(new Value.Text(""), saved(draftChronology.save(all -> List.of())));
+  }
+
+  @Test
+  void show_its_entries_and_one_to_be_changed() {
+    DraftChronology draftChronology = rows(new Value.Rows(List.of(EARLY, LATE)));
+    String html = list(draftChronology, "");
+    assertTrue(html.contains("2 entries, 1 January 2026 to 2 January 2026"), html);
+    assertTrue(html.contains("Seen &lt;b&gt;at&lt;/b&gt; home"), html);
+    assertTrue(html.contains("/return/police/chronology/2"), html);
+    assertTrue(
+        list(draftChronology, DraftChronology.fingerprint(LATE)).contains("value=\"remove\""));
+    assertTrue(list(rows(new Value.Text("")), "").contains("No contact"));
+  }
+
+  private static String list(DraftChronology draftChronology, String was) {
+    return TestPageRenderer.page(
+        "returns/chronology.vm",
+        CaseHeader.subpage(draftChronology.view().inCase(), "Chronology"),
+        ChronologyPage.of(draftChronology, 1, was, FormData.empty(), List.of()));
+  }
+
+  @Test
+  void are_separate_from_the_return_form_which_sends_what_is_saved() {
+    ReturnView view = asking(new Value.Rows(List.of(EARLY)));
+    ReturnForm form = new ReturnForm(view, FormData.empty());
+    String html =
+        TestPageRenderer.page(
+            "returns/return.vm",
+            CaseHeader.subpage(view.inCase(), "Answer"),
+            ReturnPage.of(
+                view, List.of(), form.formData(), List.<FieldError>of(), CasePageFixture.NOW));
+    assertTrue(html.contains("Write the chronology"), html);
+    assertFalse(html.contains("name=\"answer-chronology"), html);
+    assertEquals(
+        Map.of("chronology", new Value.Rows(List.of(EARLY))),
+        ((ReturnCommand.SendReturn) form.send()).answers());
+  }
+
+  @Test
+  void offer_a_workbook_that_imports_as_the_same_entries() throws Exception {
+    Map<String, Value> partial =
+        Map.of(
+            Chronology.DAY, new Value.Partly(2025, Optional.of(3)),
+            Chronology.EVENT, new Value.NotKnown());
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    new ChronologyWorkbookTemplate(ASKED, List.of(partial, EARLY)).file().writeTo(file);
+
+    ImportPreview<ChronologyTarget.Entry> preview =
+        TableImporter.preview(
+            ImportSource.read(new PartnershipId("here"), file.toByteArray()),
+            new ChronologyTarget(ASKED, List.of(), LocalDate.of(2026, 12, 24)),
+            ImportChoices.NONE);
+
+    assertEquals(
+        List.of(partial, EARLY),
+        preview.parsedRows().stream().map(ChronologyTarget.Entry::values).toList());
+  }
+}

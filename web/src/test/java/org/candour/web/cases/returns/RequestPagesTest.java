@@ -1,0 +1,187 @@
+package org.candour.web.cases.returns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.RequestReceipt;
+import org.candour.application.cases.returns.Respondents;
+import org.candour.application.common.command.ReturnRequestCommand;
+import org.candour.application.people.organisations.DirectoryView;
+import org.candour.application.people.organisations.OrganisationContact;
+import org.candour.domain.body.Organisation;
+import org.candour.domain.rule.Reason;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.Link;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The pages for requesting returns")
+class RequestPagesTest {
+  private static RequestTarget target(CaseView view) {
+    return RequestTarget.of(view.assessment().reviews().get(0), "");
+  }
+
+  private static FormData form(String... fields) {
+    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
+    for (int i = 0; i < fields.length; i += 2) {
+      sent.add(fields[i], fields[i + 1]);
+    }
+    return new FormData(sent);
+  }
+
+  private static CaseView withReturns() {
+    return CasePageFixture.all()
+        .map(CasePageFixture::view)
+        .filter(view -> target(view).step().isPresent())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static RequestReceipt.Delivery delivery(
+      String name, List<String> emailed, Respondents respondents) {
+    return new RequestReceipt.Delivery(
+        "id", name, emailed, List.of(), Optional.empty(), respondents, false);
+  }
+
+  private static RequestConfirmation confirmation(
+      boolean emailsSent, RequestReceipt.Delivery... deliveries) {
+    return RequestConfirmation.of(
+        new RequestReceipt(List.of(deliveries), emailsSent, false, Optional.empty(), List.of()),
+        new ReturnRequestCommand.ChaseReturns(
+            "review-1", "returns", Set.of(), Map.of(), emailsSent),
+        withReturns(),
+        List.of());
+  }
+
+  private static Respondents priya() {
+    OrganisationContact contact =
+        new OrganisationContact(
+            new PersonId("priya"),
+            "Priya Nair",
+            Optional.of("priya@example.org"),
+            Optional.of("01632 960 412"),
+            false);
+    return new Respondents(List.of(contact), List.of(), Optional.empty());
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
+  void offer_agencies_and_current_organisations_in_every_review(CasePageFixture fixture) {
+    CaseView view = fixture.view();
+    String agency = view.framework().policyAgencies().get(0).id();
+    DirectoryView directory =
+        new DirectoryView(
+            view.caller(),
+            List.of(
+                new Organisation(
+                    "org-1",
+                    agency,
+                    "Mill <School>",
+                    "",
+                    Optional.empty(),
+                    Optional.empty(),
+                    false),
+                new Organisation(
+                    "org-2",
+                    agency,
+                    "Closed School",
+                    "",
+                    Optional.empty(),
+                    Optional.empty(),
+                    true)),
+            Map.of());
+    AgencyRequestForm form =
+        new AgencyRequestForm(target(view), view.assessment().facts(), FormData.empty());
+    List<AgencyOption.Group> groups =
+        new AgencyOptionsBuilder(view, form.target(), directory, List.of(), form.form(), List.of())
+            .build();
+
+    assertThat(
+            TestPageRenderer.page(
+                "returns/ask.vm",
+                CaseHeader.subpage(view, "Request"),
+                AgencyRequestPage.of(view, form, groups, true, List.of())))
+        .contains("value=\"org-1\"", "Mill &lt;School&gt;")
+        .doesNotContain("Closed School");
+  }
+
+  @ParameterizedTest
+  @MethodSource("org.candour.web.CasePageFixture#sample")
+  void offer_no_reminder_to_an_agency_that_cannot_be_emailed(CasePageFixture fixture) {
+    CaseView view = fixture.advance().view();
+    ReturnsPage page =
+        new ReturnsPageBuilder(view, Map.of(), Map.of(), true).build(Optional.empty());
+
+    assertThat(page.sections())
+        .flatExtracting(ReturnsPage.Section::rows)
+        .allSatisfy(row -> assertThat(row.chase()).isEmpty());
+    assertThat(
+            TestPageRenderer.page("returns/returns.vm", CaseHeader.subpage(view, "Returns"), page))
+        .contains("Agency returns");
+  }
+
+  @Test
+  void point_each_refusal_at_the_input_it_concerns() {
+    CaseView view = withReturns();
+    AgencyRequestForm form =
+        new AgencyRequestForm(
+            target(view),
+            view.assessment().facts(),
+            form("agencies", "icb", "organisation-2-name", "Mill School"));
+
+    assertThat(
+            Stream.of(
+                    "newContacts.icb.address",
+                    "organisations[0].location",
+                    "organisations[0].contact.name")
+                .map(field -> form.toError(Reason.input(field, "Wrong.")).control()))
+        .containsExactly(
+            "new-icb-address", "organisation-2-location", "organisation-2-contact-name");
+  }
+
+  @Test
+  void say_who_was_not_emailed_before_who_was() {
+    RequestConfirmation done =
+        confirmation(
+            true,
+            delivery("The hospital", List.of("Priya Nair"), priya()),
+            delivery("The surgery", List.of(), Respondents.NONE));
+
+    assertThat(done.complete()).isFalse();
+    assertThat(done.heading()).isEqualTo("Reminder sent to 1 agency.");
+    assertThat(done.lines())
+        .extracting(RequestConfirmation.Line::text)
+        .containsExactly(
+            "The surgery was not emailed because it has no contact.",
+            "The hospital: emailed Priya Nair.");
+    assertThat(done.lines().get(0).fix())
+        .singleElement()
+        .extracting(Link::href)
+        .asString()
+        .contains("chase=");
+  }
+
+  @Test
+  void claim_no_email_without_a_mail_server() {
+    RequestConfirmation done = confirmation(false, delivery("The hospital", List.of(), priya()));
+
+    assertThat(done.complete()).isFalse();
+    assertThat(done.note()).startsWith("No emails were sent");
+    assertThat(done.lines())
+        .extracting(RequestConfirmation.Line::text)
+        .containsExactly("The hospital: Priya Nair, 01632 960 412.");
+  }
+}

@@ -1,0 +1,399 @@
+package org.candour.web.cases.returns;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.candour.application.cases.CaseView;
+import org.candour.application.cases.files.FileView;
+import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnView;
+import org.candour.application.cases.returns.ReturnView.Saved;
+import org.candour.application.cases.returns.ReturnViewFixture;
+import org.candour.application.common.command.ReturnCommand;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.form.FieldKind;
+import org.candour.domain.form.PathwayQuestion;
+import org.candour.domain.journal.AttachedFile;
+import org.candour.domain.journal.JournalEntry;
+import org.candour.domain.pathway.Owner;
+import org.candour.domain.pathway.Step;
+import org.candour.domain.time.LondonTime;
+import org.candour.engine.assessment.StepDeadline;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.CasePageFixture;
+import org.candour.web.Sample;
+import org.candour.web.StepStatusFixtures;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FieldFingerprints;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@DisplayName("The pages of what agencies are asked")
+class ReturnPagesTest {
+
+  private static Optional<StepStatus> step(CaseView view) {
+    return view.assessment().reviews().get(0).steps().stream()
+        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+        .filter(step -> step.step().asks().stream().anyMatch(question -> !question.isDocument()))
+        .findFirst();
+  }
+
+  private static ReturnView of(CaseView view, Saved... saved) {
+    return of(view, step(view).orElseThrow(), saved);
+  }
+
+  private static ReturnView of(CaseView view, StepStatus step, Saved... saved) {
+    return ReturnViewFixture.of(
+        view,
+        new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
+        "The police",
+        step,
+        step.step().asks(),
+        Optional.of("Look at <March> first."),
+        List.of(saved),
+        Optional.empty());
+  }
+
+  private static PathwayQuestion narrative(ReturnView view) {
+    return view.asks().stream()
+        .filter(question -> question.field().kind() == FieldKind.NARRATIVE)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Saved saved(String field, String text) {
+    return new Saved(field, new Value.Text(text), "Sam Field", CasePageFixture.NOW, 2);
+  }
+
+  private static String render(ReturnView view, FormData formData, List<FieldError> wrong) {
+    return TestPageRenderer.page(
+        "returns/return.vm",
+        CaseHeader.subpage(view.inCase(), "Answer").failing(!wrong.isEmpty()),
+        ReturnPage.of(view, List.of(), formData, wrong, CasePageFixture.NOW));
+  }
+
+  private static FormData formData(String... fields) {
+    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
+    for (int i = 0; i < fields.length; i += 2) {
+      sent.putSingle(fields[i], fields[i + 1]);
+    }
+    return new FormData(sent);
+  }
+
+  static Stream<CasePageFixture> asking() {
+    return CasePageFixture.all()
+        .filter(casePageFixture -> step(casePageFixture.advance().view()).isPresent());
+  }
+
+  static Stream<CasePageFixture> sample() {
+    return Sample.ends(asking());
+  }
+
+  @ParameterizedTest
+  @MethodSource("sample")
+  void have_a_form_with_room_for_what_is_known_in_every_partnership(CasePageFixture scenes) {
+    String html = render(of(scenes.advance().view()), FormData.empty(), List.of());
+    assertTrue(html.contains("value=\"send\""), html);
+    assertTrue(html.contains("Look at &lt;March&gt; first."), html);
+    assertTrue(html.contains("name=\"answer-"), html);
+    String form = html.substring(html.indexOf("name=\"shown\""));
+    String pressedByEnter = form.substring(form.indexOf("<button"));
+    assertTrue(pressedByEnter.startsWith("<button type=\"submit\" name=\"do\" value=\"save\""));
+  }
+
+  @Test
+  void say_that_no_due_date_is_set_only_if_no_deadline_has_one() {
+    CaseView view =
+        asking()
+            .map(fixture -> fixture.advance().view())
+            .filter(
+                each ->
+                    step(each).orElseThrow().due().stream().anyMatch(due -> due.day().isPresent()))
+            .findFirst()
+            .orElseThrow();
+    StepStatus step = step(view).orElseThrow();
+    StepDeadline dated =
+        step.due().stream().filter(due -> due.day().isPresent()).findFirst().orElseThrow();
+    StepDeadline undated = StepStatusFixtures.undated(dated);
+
+    assertThat(dueLines(view, StepStatusFixtures.withDue(step, List.of(undated, dated))))
+        .singleElement()
+        .asString()
+        .contains(LondonTime.format(dated.day().orElseThrow()));
+    assertThat(dueLines(view, StepStatusFixtures.withDue(step, List.of(undated))))
+        .singleElement()
+        .asString()
+        .startsWith("No due date has been set.");
+  }
+
+  private static List<String> dueLines(CaseView view, StepStatus step) {
+    return ReturnPage.of(
+            of(view, step), List.of(), FormData.empty(), List.of(), CasePageFixture.NOW)
+        .due();
+  }
+
+  @Test
+  void show_what_a_colleague_saved_and_send_only_what_was_changed() {
+    CaseView view =
+        asking()
+            .map(casePageFixture -> casePageFixture.advance().view())
+            .filter(ReturnPagesTest::asks)
+            .findFirst()
+            .orElseThrow();
+    String field = narrative(of(view)).field().id();
+    ReturnView returnView = of(view, saved(field, "Seen twice."));
+    String html = render(returnView, FormData.empty(), List.of());
+    assertTrue(html.contains("Seen twice.</textarea>"), html);
+    assertTrue(html.contains("Last saved by Sam Field"), html);
+
+    String before =
+        FieldFingerprints.of(
+                new ReturnForm(returnView, FormData.empty()).fields(), returnView.answers())
+            .serialise();
+    FormData same = formData("answer-" + field, "Seen twice.", "shown", before);
+    assertTrue(new ReturnForm(returnView, same).save().isEmpty());
+    FormData more = formData("answer-" + field, "Seen three times.", "shown", before);
+    ReturnCommand.SaveReturn save =
+        (ReturnCommand.SaveReturn) new ReturnForm(returnView, more).save().orElseThrow();
+    assertEquals(Map.of(field, new Value.Text("Seen three times.")), save.answers());
+    assertEquals(Map.of(field, 2), save.seen());
+  }
+
+  @Test
+  void show_who_saved_first_and_what_they_wrote() {
+    CaseView view =
+        asking()
+            .map(casePageFixture -> casePageFixture.advance().view())
+            .filter(ReturnPagesTest::asks)
+            .findFirst()
+            .orElseThrow();
+    String field = narrative(of(view)).field().id();
+    ReturnView returnView = of(view, saved(field, "Seen twice."));
+    ReturnForm returnForm =
+        new ReturnForm(returnView, formData("answer-" + field, "Never seen.", "shown", ""));
+    assertFalse(returnForm.hasSeenLatest());
+    assertTrue(returnForm.concurrentEdits().get(0).reason().says().startsWith("Sam Field changed"));
+    assertTrue(
+        render(returnView, returnForm.formData(), returnForm.concurrentEdits())
+            .contains("Never seen.</textarea>"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("sample")
+  void show_no_rule_ids_and_send_no_nil_return_unconfirmed(CasePageFixture scenes) {
+    ReturnView view = of(scenes.advance().view());
+
+    assertThat(render(view, FormData.empty(), List.of()))
+        .doesNotContain("app-rule", "Assumed", "name=\"do\" value=\"answer\"");
+  }
+
+  @Test
+  void keep_the_selected_type_of_return_with_the_draft() {
+    ReturnView blank =
+        asking()
+            .map(fixture -> of(fixture.advance().view()))
+            .filter(view -> new ReturnForm(view, FormData.empty()).options().size() > 1)
+            .findFirst()
+            .orElseThrow();
+    String second = new ReturnForm(blank, FormData.empty()).options().get(1).id();
+    ReturnView saved =
+        new ReturnView(
+            blank.inCase(),
+            blank.at(),
+            blank.agencyName(),
+            blank.status(),
+            blank.asks(),
+            blank.words(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.of(second));
+
+    assertThat(new ReturnForm(blank, formData("option", second)).save())
+        .map(command -> ((ReturnCommand.SaveReturn) command).answers().get(ReturnView.CHOSEN))
+        .contains(new Value.Choice(second));
+    assertThat(render(saved, FormData.empty(), List.of()))
+        .contains("value=\"" + second + "\" checked");
+  }
+
+  private static Stream<ReturnView> returns() {
+    return asking().map(fixture -> of(fixture.advance().view()));
+  }
+
+  @Test
+  void show_a_task_that_follows_a_decision_under_its_own_name() {
+    ReturnView task = returns().filter(view -> !view.isReturn()).findFirst().orElseThrow();
+
+    assertThat(render(task, FormData.empty(), List.of()))
+        .contains(task.duty().taskName() + "</h1>", "Send reply")
+        .doesNotContain("nil return", "Return from", "What information does your agency hold?");
+  }
+
+  @Test
+  void count_only_requests_for_information_as_returns() {
+    assertThat(
+            CasePageFixture.all()
+                .map(fixture -> fixture.type)
+                .flatMap(
+                    type ->
+                        type.steps().stream()
+                            .filter(
+                                step ->
+                                    step.owner() instanceof Owner.ByAgency
+                                        && !type.asksForReturn(step)))
+                .map(step -> step.id()))
+        .containsOnly("inspectorates-told", "staff-briefed", "learning-taken-forward");
+  }
+
+  @Test
+  void put_questions_under_their_option_and_do_not_ask_for_a_known_fact() {
+    ReturnView view =
+        returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
+
+    assertThat(render(view, FormData.empty(), List.of()))
+        .containsSubsequence(
+            "value=\"summary\"",
+            "answer-basic-facts",
+            "Key events (optional)",
+            "value=\"death-forms\"",
+            "answer-good-enough")
+        .doesNotContain("answer-died");
+    assertThat(
+            ((ReturnCommand.SendReturn)
+                    new ReturnForm(view, formData("option", "death-forms")).send())
+                .answers())
+        .containsEntry("died", new Value.YesNo(true));
+  }
+
+  @Test
+  void offer_no_response_that_a_known_fact_rules_out() {
+    ReturnView died =
+        returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
+    List<PathwayQuestion> opposite =
+        died.asks().stream()
+            .map(
+                ask ->
+                    ask.mustBe().isEmpty()
+                        ? ask
+                        : new PathwayQuestion(
+                            ask.field(), ask.rule(), ask.onlyFor(), ask.onlyWhen(), Set.of("no")))
+            .toList();
+    ReturnView view =
+        ReturnViewFixture.of(
+            died.inCase(),
+            died.at(),
+            "The police",
+            died.status(),
+            opposite,
+            Optional.empty(),
+            List.of(),
+            Optional.empty());
+
+    assertThat(render(view, FormData.empty(), List.of()))
+        .contains("answer-basic-facts")
+        .doesNotContain("death-forms", "answer-died", "answer-good-enough");
+  }
+
+  @Test
+  void ask_for_confirmation_only_when_expected_questions_are_blank() {
+    ReturnView view =
+        returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
+    FormData partial = formData("do", "send", "option", "summary", "answer-basic-facts", "Seen");
+
+    assertThat(new ReturnForm(view, partial).blankExpectedQuestions()).hasSize(4);
+    assertThat(render(view, partial, List.of()))
+        .contains("value=\"send-incomplete\"", "Seen</textarea>");
+    assertThat(render(view, FormData.empty(), List.of())).doesNotContain("send-incomplete");
+  }
+
+  @Test
+  void let_the_user_who_attached_a_file_remove_it() {
+    CaseView view = asking().findFirst().orElseThrow().advance().view();
+    List<FileView> files = view.history().stream().map(entry -> file(entry.place())).toList();
+    String html =
+        TestPageRenderer.page(
+            "returns/return.vm",
+            CaseHeader.subpage(view, "Answer"),
+            ReturnPage.of(of(view), files, FormData.empty(), List.of(), CasePageFixture.NOW));
+    assertTrue(html.contains(">Remove<"), html);
+    for (JournalEntry entry : view.history()) {
+      assertEquals(
+          entry.metadata().by().person().equals(view.caller().who().person()),
+          html.contains("/history/" + entry.place() + "/correct?field=withdrawn"));
+    }
+  }
+
+  private static FileView file(long place) {
+    return new FileView(
+        place,
+        new AttachedFile("a".repeat(26), "text/plain", 1, "0".repeat(64), Optional.empty()),
+        Optional.empty(),
+        Optional.of("police"),
+        "Notes.txt",
+        "",
+        "Sam Field",
+        CasePageFixture.NOW,
+        FileView.State.OPENS,
+        false,
+        List.of());
+  }
+
+  private static boolean asks(CaseView view) {
+    return of(view).asks().stream()
+        .anyMatch(question -> question.field().kind() == FieldKind.NARRATIVE);
+  }
+
+  @Test
+  void a_return_with_no_choice_of_answer_is_confirmed_as_a_return() {
+    String html =
+        CasePageFixture.all()
+            .map(CasePageFixture::view)
+            .flatMap(
+                view ->
+                    view.assessment().reviews().get(0).steps().stream()
+                        .filter(step -> step.step().owner() instanceof Owner.ByAgency)
+                        .filter(
+                            step ->
+                                step.step() instanceof Step.Obligation duty
+                                    && duty.answers().isEmpty())
+                        .map(step -> render(sentReturn(view, step), FormData.empty(), List.of())))
+            .findFirst()
+            .orElseThrow();
+
+    assertTrue(html.contains("The return was sent by Sam Field"), html);
+  }
+
+  private static ReturnView sentReturn(CaseView view, StepStatus step) {
+    JournalEntry entry = view.history().get(0);
+    return ReturnViewFixture.of(
+        view,
+        new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
+        "The police",
+        step,
+        step.step().asks(),
+        Optional.empty(),
+        List.of(),
+        Optional.of(
+            new ReturnView.Sent(
+                entry.place(),
+                "Sam Field",
+                entry.metadata().happened(),
+                "Done",
+                Optional.empty())));
+  }
+}

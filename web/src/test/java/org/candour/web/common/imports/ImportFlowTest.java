@@ -1,0 +1,145 @@
+package org.candour.web.common.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.candour.application.cases.returns.ChronologyTarget;
+import org.candour.application.common.command.Outcome;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.imports.ImportChoices;
+import org.candour.application.common.imports.ImportPreview;
+import org.candour.application.common.imports.ImportResult;
+import org.candour.application.common.imports.TableImport;
+import org.candour.application.common.imports.TableImporter;
+import org.candour.document.table.TableFile;
+import org.candour.domain.form.Chronology;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.candour.proof.ByteString;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.UploadedFormFile;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The pages of an import")
+class ImportFlowTest {
+  private static final ChronologyTarget TARGET =
+      new ChronologyTarget(
+          Chronology.field(
+              "chronology",
+              "What?",
+              Optional.empty(),
+              Optional.empty(),
+              Chronology.defaultColumns()),
+          List.of(),
+          LocalDate.of(2026, 12, 24));
+
+  /** Previews for real, and saves nowhere. */
+  private static final class UnsavedImport implements TableImport {
+    @Override
+    public TenantUser user() {
+      return new TenantUser(new PartnershipId("here"), new PersonId("manager"));
+    }
+
+    @Override
+    public ImportPreview<?> preview(TableFile file, ImportChoices choices) {
+      return TableImporter.preview(file, TARGET, choices);
+    }
+
+    @Override
+    public Outcome<ImportResult> confirm(TableFile file, ImportChoices choices) {
+      return new Outcome.Done<>(new ImportResult(preview(file, choices), true, List.of()));
+    }
+  }
+
+  private final List<List<String>> saved = new ArrayList<>();
+  private String html = "";
+
+  private void submit(MultivaluedMap<String, String> form, Optional<UploadedFormFile> file) {
+    new ImportFlow(
+            new UnsavedImport(),
+            new ImportPage.Wording("", "Import", "", "", "", "Save entries", "/import", "/back"),
+            (status, page) -> {
+              html =
+                  TestPageRenderer.page(
+                      ImportFlow.TEMPLATE,
+                      CaseHeader.subpage(
+                          CasePageFixture.all().findFirst().orElseThrow().view(), "Import"),
+                      page);
+              return null;
+            })
+        .submit(
+            new FormData(form),
+            file,
+            result -> {
+              result.preview().taken().forEach(row -> saved.add(row.cells()));
+              return null;
+            });
+  }
+
+  private void upload(String csv) {
+    submit(
+        new MultivaluedHashMap<>(),
+        Optional.of(new UploadedFormFile("ours.csv", ByteString.utf8(csv), false)));
+  }
+
+  /** Submits the preview's form as a browser would, with some fields changed. */
+  private void press(String button, String... changes) {
+    MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
+    for (String field :
+        List.of(
+            "type=\"hidden\" name=\"([^\"]+)\" value=\"([^\"]*)\"",
+            "<select[^>]* name=\"([^\"]+)\"(?:(?!</select>).)*?value=\"([^\"]*)\" selected")) {
+      Pattern.compile(field)
+          .matcher(html)
+          .results()
+          .forEach(found -> form.putSingle(found.group(1), found.group(2)));
+    }
+    form.putSingle("do", button);
+    for (int i = 0; i < changes.length; i += 2) {
+      form.putSingle(changes[i], changes[i + 1]);
+    }
+    submit(form, Optional.empty());
+  }
+
+  @Test
+  void account_for_every_row_and_save_those_that_are_taken() {
+    upload("Date,Event,NHS <number>\n1/1/26,Seen <b>,1\n31/2/26,Rang,1\n,,1\n,,1\n");
+
+    assertThat(html)
+        .contains("5 rows read", "1 row to import", "4 rows left out", "Seen &lt;b&gt;")
+        .contains(
+            "Rows 4 to 5", "is not a real date", "Not imported: column C, “NHS &lt;number&gt;”");
+    press("take");
+    assertThat(saved).containsExactly(List.of("1 January 2026", "", "", "Seen <b>", ""));
+  }
+
+  @Test
+  void let_the_user_match_columns_but_save_only_what_was_previewed() {
+    upload("Date,Born,Remark\n1/1/26,4/3/2019,Seen\n");
+    assertThat(html).doesNotContain("Save entries");
+
+    press("preview", "column-1-C", "event");
+    assertThat(html).contains("1 January 2026", "Save entries");
+    press("take", "column-1-A", "", "column-1-B", "day");
+    assertThat(html).contains("4 March 2019", "Check it, then save");
+    assertThat(saved).isEmpty();
+    press("take");
+    assertThat(saved).hasSize(1);
+  }
+
+  @Test
+  void say_why_a_file_cannot_be_read() {
+    upload("%PDF-1.7");
+    assertThat(html).contains("This file is a PDF").doesNotContain("name=\"read\"");
+  }
+}

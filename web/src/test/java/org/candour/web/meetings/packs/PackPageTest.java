@@ -1,0 +1,180 @@
+package org.candour.web.meetings.packs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.cases.CaseView;
+import org.candour.application.meetings.packs.PackCopyRow.State;
+import org.candour.application.meetings.packs.PackCover;
+import org.candour.application.meetings.packs.PackFailure;
+import org.candour.application.meetings.packs.PackListView;
+import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.meetings.packs.PackView;
+import org.candour.application.meetings.packs.PackView.Part;
+import org.candour.application.meetings.packs.PackView.Progress;
+import org.candour.document.pdf.Booklet.Place;
+import org.candour.document.pdf.FrontSection;
+import org.candour.document.pdf.Passage;
+import org.candour.document.pdf.Remark;
+import org.candour.domain.rule.Reason;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The page of a pack")
+class PackPageTest {
+  private static final Instant MADE = Instant.parse("2026-01-14T09:15:00Z");
+  private static final CaseView CASE = CasePageFixture.all().findFirst().orElseThrow().view();
+  private static final PackTarget OF = new PackTarget.OfReview(CASE.reference(), "review-1");
+
+  private static String page(int pages, Optional<Progress> file, Part... parts) {
+    PackCover cover =
+        new PackCover(
+            "Pack for <b>",
+            "OFFICIAL-SENSITIVE",
+            "Page",
+            List.of(new Passage.Words("Hi.")),
+            List.of(
+                new FrontSection(
+                    "Robin <u>",
+                    true,
+                    List.of(new FrontSection.Line("Police", "Not received", true)))));
+    PackView view =
+        new PackView(
+            CASE.caller(),
+            OF,
+            Optional.of(CASE),
+            Optional.empty(),
+            1,
+            2,
+            MADE,
+            cover,
+            pages,
+            List.of(parts),
+            file);
+    PackPageLayout layout =
+        PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "The pack");
+    return TestPageRenderer.page(
+        "packs/pack.vm", layout.page(), PackPage.of(view, layout, true, false));
+  }
+
+  private static Part part(Place place, boolean shown, Passage... passages) {
+    return new Part(
+        shown ? "c1/3" : "",
+        place,
+        shown,
+        false,
+        shown ? CASE.reference() : "",
+        "",
+        shown ? "Police" : "",
+        "",
+        List.of(passages),
+        Optional.empty(),
+        shown ? "Ask <i> why." : "");
+  }
+
+  @Test
+  void opens_with_the_front_sheet_and_says_how_a_printed_file_differs() {
+    Place simplified = new Place(3, 1, List.of(), Optional.empty(), Set.of(Remark.SIMPLIFIED));
+
+    String page = page(3, Optional.empty(), part(simplified, true));
+
+    assertThat(page)
+        .containsSubsequence(
+            "Robin &lt;u&gt;", "Police", "Not received", "Contents", "The layout is simplified");
+  }
+
+  @Test
+  void shows_the_pdf_page_numbers_where_each_page_begins() {
+    Passage.Table table =
+        new Passage.Table(
+            "By day", List.of("Day", "What"), List.of(List.of("1", "a"), List.of("2", "b")));
+    String page =
+        page(
+            7,
+            Optional.of(new Progress(State.MADE, 2, 2, 100, Optional.empty())),
+            part(
+                new Place(3, 3, List.of(3, 4, 4, 5), Optional.empty()),
+                true,
+                new Passage.Answer("Known?", "Yes <b>"),
+                new Passage.Answer("Since?", "March"),
+                table),
+            part(new Place(6, 2, List.of(), Optional.empty()), false));
+    assertTrue(page.contains("Pages 3 to 5"), page);
+    assertTrue(page.contains("\">Page 4</p>"), page);
+    assertTrue(page.contains("<span class=\"app-sub\">Page 5</span>2"), page);
+    assertFalse(page.contains(">Page 3<"), "the part says it");
+    assertTrue(page.contains("Paper not available"), page);
+    assertTrue(page.contains("Download the PDF, 7 pages"), page);
+    assertTrue(page.contains("See Late papers 1"), page);
+    assertTrue(page.contains("Ask &lt;i&gt; why."), page);
+    assertFalse(page.contains("<b>"), page);
+  }
+
+  @Test
+  void shows_progress_while_it_is_generated() {
+    assertThat(page(0, waiting(0))).contains("The pack is waiting to start.");
+    assertThat(page(0, waiting(25)))
+        .contains("The pack is being created: 25% done.", "value=\"25\"")
+        .contains("/packs/1?progress=true\">Check progress");
+    Progress failed = new Progress(State.FAILED, 0, 0, 0, Optional.of(PackFailure.STORAGE));
+    assertThat(page(0, Optional.of(failed)))
+        .contains(PackFailure.STORAGE.message(), "Try again")
+        .doesNotContain("<progress");
+    assertThat(page(3, Optional.of(failed)))
+        .contains(PackFailure.STORAGE.message(), "Create the PDF");
+    assertTrue(page(3, Optional.empty()).contains("Create the PDF, 3 pages"));
+  }
+
+  @Test
+  void is_listed_with_what_is_new_for_users_who_make_packs() {
+    PackListView view =
+        new PackListView(
+            CASE.caller(),
+            OF,
+            Optional.of(CASE),
+            Optional.empty(),
+            "Rapid review",
+            List.of(new PackListView.Line(1, MADE, "Ann <b>", 12, 3, Optional.empty())),
+            2,
+            true);
+    PackPageLayout layout =
+        PackPageLayout.of(view.caller(), OF, view.inCase(), view.atMeeting(), "Packs");
+    Reason reason = Reason.integrity("pack", "Nothing has come.").withRemedy("Wait.");
+    String page =
+        TestPageRenderer.page(
+            "packs/packs.vm", layout.page(), PacksPage.of(view, layout, List.of(reason)));
+    assertTrue(page.contains("12 pages. Created 14 January 2026"), page);
+    assertTrue(page.contains("Add late papers"), page);
+    assertTrue(page.contains("Nothing has come."), page);
+    assertFalse(page.contains("<b>"), page);
+  }
+
+  @Test
+  void leaves_the_parts_out_of_the_progress_page() {
+    Part part =
+        part(new Place(3, 1, List.of(3), Optional.empty()), true, new Passage.Words("A fall."));
+
+    assertThat(page(3, waiting(40), part))
+        .contains("The PDF is being created: 40% done.", "Read the pack online")
+        .doesNotContain("A fall.");
+  }
+
+  @Test
+  void shows_a_line_break_from_word() {
+    Part part =
+        part(new Place(3, 1, List.of(3), Optional.empty()), true, new Passage.Words("at\013home"));
+
+    assertThat(page(3, Optional.empty(), part)).contains("at\nhome");
+  }
+
+  private static Optional<Progress> waiting(int percent) {
+    return Optional.of(new Progress(State.WAITS, 0, 4, percent, Optional.empty()));
+  }
+}

@@ -1,0 +1,78 @@
+package org.candour.web.people.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.candour.http.DemoSignIns.Person;
+import org.candour.http.DemoSignIns.Role;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.Link;
+import org.candour.web.common.Page;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The sign-in page")
+class SignInPageTest {
+  private static final List<Person> PEOPLE =
+      List.of(
+          new Person("a", "Ann O'Neill", "Business manager", "north", "Northshire"),
+          new Person("b", "Bob", "Police", "south", "Southshire"),
+          new Person("c", "Cy", "Health", "north", "Northshire"));
+
+  @Test
+  void lists_the_demo_users_by_partnership() {
+    SignInPage page =
+        SignInPage.of(
+            PEOPLE,
+            List.of(new Role("Police lead", "b", "south", "has a return to send.", "request")),
+            "/",
+            false);
+    assertEquals(2, page.groups().size());
+    String html = TestPageRenderer.page("auth/demo.vm", Page.plain("Sign in"), page);
+    assertThat(html)
+        .contains(
+            "<b>Bob</b> has a return to send.",
+            "Try it as Bob",
+            "Information request",
+            "Show all 3 demo users");
+    assertTrue(html.contains("Ann O&#39;Neill"), html);
+  }
+
+  @Test
+  void sends_people_to_the_sign_in_of_their_organisation_and_on_to_where_they_were_going() {
+    String html =
+        TestPageRenderer.page(
+            "auth/sign-in.vm",
+            Page.plain("Sign in"),
+            SignInPage.of(List.of(), List.of(), "/p/north/cases", true));
+    assertTrue(html.contains("Sign in with your organisation’s account"), html);
+    assertTrue(html.contains("href=\"/sign-in/go?to=/p/north/cases\""), html);
+  }
+
+  @Test
+  void says_so_when_browser_sign_in_is_unavailable() {
+    String html =
+        TestPageRenderer.page(
+            "auth/sign-in.vm",
+            Page.plain("Sign in"),
+            SignInPage.of(List.of(), List.of(), "/", false));
+    assertTrue(html.contains("has not been set up"), html);
+  }
+
+  @Test
+  void lets_those_who_serve_several_choose() {
+    Page frame = Page.plain("Choose");
+    List<Link> links = List.of(Link.to("Northshire", "/p/north/work"));
+    assertTrue(
+        TestPageRenderer.page(
+                "auth/choose.vm", frame, new HomePageController.Choices(links, true, true))
+            .contains("/p/north/work"));
+    assertTrue(
+        TestPageRenderer.page(
+                "auth/choose.vm", frame, new HomePageController.Choices(List.of(), false, false))
+            .contains("do not have a role"));
+    assertTrue(TestPageRenderer.page("auth/accessibility.vm", frame, "").contains("2.2"));
+  }
+}

@@ -1,0 +1,146 @@
+package org.candour.web.reporting.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.common.store.history.PastItem;
+import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.HistoryNames;
+import org.candour.application.reporting.history.PastReviewView;
+import org.candour.domain.journal.ActionPlanEvent;
+import org.candour.domain.learning.Themes;
+import org.candour.engine.summary.ActionSummary;
+import org.candour.engine.summary.ReviewSummary;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The pages of imported history")
+class HistoryPagesTest {
+  private static final LocalDate DAY = LocalDate.of(2024, 1, 15);
+  private static final Caller UNIT = caller(true);
+
+  private static Caller caller(boolean businessUnit) {
+    Caller any = CasePageFixture.all().findFirst().orElseThrow().view().caller();
+    return new Caller(
+        any.who(), "Sam", List.of(), Set.of(), businessUnit, !businessUnit, any.framework());
+  }
+
+  private static PastReviewView view() {
+    Optional<LocalDate> none = Optional.empty();
+    PastItem.Progress done =
+        new PastItem.Progress(
+            "",
+            ActionSummary.Status.REPORTED_DONE,
+            Optional.of(DAY),
+            none,
+            Optional.of(ActionPlanEvent.ImpactChecked.Result.UNCHANGED),
+            none);
+    List<PastItem> items =
+        List.of(
+            new PastItem(
+                "r",
+                PastItem.Kind.RECOMMENDATION,
+                "1",
+                "",
+                "Share <b>sooner",
+                List.of("neglect"),
+                false,
+                PastItem.Progress.NONE,
+                "",
+                "Plan, row 2"),
+            new PastItem(
+                "a",
+                PastItem.Kind.ACTION,
+                "",
+                "r",
+                "Brief staff.",
+                List.of(),
+                false,
+                done,
+                "",
+                "Plan, row 2"));
+    PastReview review =
+        new PastReview(
+            "p",
+            "RR 1",
+            "rapid",
+            "Child A",
+            "",
+            new PastReview.Dates(DAY, none, none, none, none, none),
+            List.of(),
+            "",
+            "Tracker, row 2",
+            DAY,
+            items);
+    ReviewSummary summary =
+        new ReviewSummary(
+            "p",
+            "RR 1",
+            "",
+            ReviewSummary.Kind.IMPORTED,
+            "rapid",
+            "Rapid Review",
+            "",
+            DAY,
+            Optional.empty(),
+            Optional.empty(),
+            none,
+            none,
+            none,
+            Optional.empty(),
+            List.of(),
+            List.of());
+    return new PastReviewView(
+        review, summary, new HistoryNames(UNIT.framework(), Themes.DEFAULT), Optional.empty(), DAY);
+  }
+
+  private static String render(String template, Object page) {
+    return TestPageRenderer.page(
+        "history/" + template + ".vm", HistoryListPage.subpage(UNIT, "History"), page);
+  }
+
+  @Test
+  void mark_a_review_as_imported_and_offer_removal_only_to_the_business_unit() {
+    assertThat(render("review", PastReviewPage.of(UNIT, view())))
+        .contains(
+            ">Imported history</strong>",
+            "Share &lt;b&gt;sooner",
+            "Themes: Neglect",
+            "Reported as done",
+            "Practice is unchanged",
+            "From Plan, row 2",
+            "removal?pastItem=a");
+    assertThat(render("review", PastReviewPage.of(caller(false), view())))
+        .contains("Brief staff.")
+        .doesNotContain("removal");
+  }
+
+  @Test
+  void offer_action_plans_once_there_is_a_review() {
+    assertThat(render("list", HistoryListPage.of(UNIT, ListRows.Page.of(List.of(), 1, 50), false)))
+        .contains("No history has been imported.", "Import past reviews")
+        .doesNotContain("Import action plans");
+    assertThat(
+            render(
+                "list", HistoryListPage.of(UNIT, ListRows.Page.of(List.of(view()), 1, 50), false)))
+        .contains("1 past review", "1 recommendation, 1 action", "Import action plans");
+  }
+
+  @Test
+  void say_what_a_removal_leaves() {
+    PastReview review = view().review();
+    assertThat(
+            render(
+                "removal",
+                RemovalPage.of(UNIT, review, review.item("r"), FormData.empty(), List.of())))
+        .contains("Remove this recommendation?", "Its actions will stay.");
+  }
+}

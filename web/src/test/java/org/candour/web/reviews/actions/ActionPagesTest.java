@@ -1,0 +1,224 @@
+package org.candour.web.reviews.actions;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.ActionCommand;
+import org.candour.application.common.request.ListRows;
+import org.candour.application.reviews.actions.ActionExport;
+import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.application.reviews.actions.ActionView;
+import org.candour.document.table.Cell;
+import org.candour.document.table.Sheet;
+import org.candour.document.table.TableReader;
+import org.candour.document.table.UnreadableTableException;
+import org.candour.document.xlsx.SpreadsheetWriter;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ActionPlanEvent.ActionAgreed;
+import org.candour.domain.journal.ActionPlanEvent.ActionReported;
+import org.candour.domain.journal.ActionPlanEvent.Recommended;
+import org.candour.domain.pathway.Step;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The pages of actions after reviews")
+class ActionPagesTest {
+  private static final LocalDate TODAY = LocalDate.of(2026, 3, 16);
+  private static final LocalDate LAST = LocalDate.of(2026, 3, 30);
+
+  /** Finds a case whose review has a notifying duty directly after a step. */
+  private static CasePageFixture scenes() {
+    return CasePageFixture.all()
+        .filter(casePageFixture -> from(casePageFixture).isPresent())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Optional<String> from(CasePageFixture scenes) {
+    return scenes.type.steps().stream()
+        .filter(step -> step instanceof Step.Obligation duty && !duty.tells().isEmpty())
+        .flatMap(step -> step.guard().prerequisites())
+        .map(after -> after.step())
+        .findFirst();
+  }
+
+  private static CaseView planned(boolean done) {
+    CasePageFixture scenes = scenes();
+    scenes.with(
+        new Recommended(
+            "recommendation-1",
+            "review-1",
+            from(scenes),
+            Map.of(Recommended.TEXT, new Value.Text("Tell <each other> sooner."))),
+        new ActionAgreed(
+            "action-1",
+            "review-1",
+            Optional.empty(),
+            Optional.of("recommendation-1"),
+            scenes.framework.agencies().keySet().iterator().next(),
+            Optional.empty(),
+            LAST,
+            Map.of(
+                ActionAgreed.TEXT,
+                new Value.Text("=1+1 & ring <them>."),
+                ActionAgreed.MEASURE,
+                new Value.Text("Ten calls."))));
+    if (done) {
+      scenes.with(
+          new ActionReported(
+              "action-1",
+              ActionReported.Progress.DONE,
+              Map.of(ActionReported.TEXT, new Value.Text("14 calls in May."))));
+    }
+    return scenes.view();
+  }
+
+  private static ActionView action(CaseView view) {
+    return new ActionView(
+        view.caller(),
+        view.reference(),
+        true,
+        view.assessment().plan().actions().get(0),
+        "The police",
+        Optional.of("Tell <each other> sooner."),
+        List.of("Rapid review"),
+        List.of("Figures.xlsx"),
+        view.assessment().plan().actions().get(0).state().isOpen(),
+        Map.of());
+  }
+
+  private static FormData formData(String... fields) {
+    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
+    for (int i = 0; i < fields.length; i += 2) {
+      sent.putSingle(fields[i], fields[i + 1]);
+    }
+    return new FormData(sent);
+  }
+
+  @Test
+  void show_each_recommendation_above_its_actions_and_who_is_told_by_the_policy() {
+    CaseView view = planned(true);
+    String html =
+        TestPageRenderer.page(
+            "actions/plan.vm",
+            CaseHeader.subpage(view, "Actions"),
+            ActionPlanPage.of(view, List.of(action(view)), Map.of(), TODAY));
+    assertTrue(html.contains("Tell &lt;each other&gt; sooner."), html);
+    assertTrue(html.contains("<strong>Impact:</strong> 14 calls in May."), html);
+    assertTrue(html.contains("Who must be notified"), html);
+    assertTrue(html.contains("Measure: Ten calls."), html);
+    assertTrue(
+        html.contains("Action planned, no response recorded") && !html.contains("Accepted"), html);
+  }
+
+  @Test
+  void let_an_owner_report_and_the_business_unit_accept() {
+    CaseView open = planned(false);
+    Page frame = Page.of(open.caller(), MenuSection.ACTIONS, "Action 1");
+    String html =
+        TestPageRenderer.page(
+            "actions/action.vm",
+            frame,
+            ActionPage.of(action(open), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
+    assertTrue(html.contains(">Progress<"), html);
+    assertTrue(html.contains("Due in 14 days"), html);
+    assertTrue(html.contains("Figures.xlsx"), html);
+    assertFalse(html.contains("Sign off this action"), html);
+    String done =
+        TestPageRenderer.page(
+            "actions/action.vm",
+            frame,
+            ActionPage.of(
+                action(planned(true)), "/p/x", List.of(), FormData.empty(), List.of(), TODAY));
+    assertFalse(done.contains(">Progress<"), done);
+    assertTrue(done.contains("Sign off this action"), done);
+  }
+
+  @Test
+  void list_them_and_print_them_for_a_board() {
+    CaseView view = planned(true);
+    ActionSearchCriteria criteria = new ActionSearchCriteria("", "", ProgressFilter.ALL, "");
+    String list =
+        TestPageRenderer.page(
+            "actions/actions.vm",
+            Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
+            ActionsPage.of(
+                new ListRows.Page<>(List.of(action(view)), 1, 50, 1),
+                view.caller(),
+                criteria,
+                TODAY));
+    assertTrue(list.contains("Awaiting sign-off"), list);
+    String board =
+        TestPageRenderer.page(
+            "actions/board.vm",
+            Page.of(view.caller(), MenuSection.ACTIONS, "Actions"),
+            BoardReportPage.of(List.of(action(view)), view.caller(), criteria, TODAY));
+    assertTrue(board.contains("1 action (all), none overdue, on 16 March 2026."), board);
+  }
+
+  @Test
+  void take_several_actions_at_once_and_say_what_is_missing_of_each() {
+    FormData formData =
+        formData(
+            "from",
+            "review-1/report",
+            "recommends",
+            "Tell each other.",
+            "what-1",
+            "Ring them.",
+            "owner-1",
+            "police/mo",
+            "by-1-day",
+            "30",
+            "by-1-month",
+            "3",
+            "by-1-year",
+            "2026",
+            "what-2",
+            "Write it down.");
+    AddActionsForm form = new AddActionsForm(formData);
+    assertEquals(
+        List.of("owner-2", "by-2"), form.errors().stream().map(FieldError::control).toList());
+    ActionCommand.AgreeActions command = (ActionCommand.AgreeActions) form.command();
+    assertEquals(Optional.of("report"), command.step());
+    assertEquals("police", command.actions().get(0).agency());
+    assertEquals("mo", command.actions().get(0).person().orElseThrow().value());
+    CaseView view = planned(false);
+    String html =
+        TestPageRenderer.page(
+            "actions/add.vm",
+            CaseHeader.subpage(view, "Add"),
+            AddActionsPage.of(view, List.of(), formData, form.errors()));
+    assertTrue(html.contains("Select an owner"), html);
+    assertTrue(html.contains("Write it down.</textarea>"), html);
+  }
+
+  @Test
+  void are_a_spreadsheet_in_which_text_stays_text() throws IOException, UnreadableTableException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    SpreadsheetWriter.write(file, new ActionExport(List.of(action(planned(true))), TODAY));
+    Sheet table = TableReader.read(file.toByteArray()).sheets().get(0);
+    List<Cell> cells = table.rows().get(1).cells();
+    assertEquals("=1+1 & ring <them>.", cells.get(4).text());
+    assertEquals("2026-03-30", cells.get(6).isoDate());
+    assertEquals("14 calls in May.", cells.get(9).text());
+  }
+}

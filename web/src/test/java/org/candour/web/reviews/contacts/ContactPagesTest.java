@@ -1,0 +1,185 @@
+package org.candour.web.reviews.contacts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.candour.application.common.command.ContactCommand;
+import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.domain.criteria.Value;
+import org.candour.domain.journal.ContactEvent;
+import org.candour.domain.journal.FamilyEvent;
+import org.candour.domain.journal.JournalEvent;
+import org.candour.engine.assessment.EndorsementHistory;
+import org.candour.engine.assessment.StepStatus;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.cases.CaseHeader;
+import org.candour.web.cases.CommandForm;
+import org.candour.web.common.form.FieldError;
+import org.candour.web.common.form.FormData;
+import org.junit.jupiter.api.Test;
+
+class ContactPagesTest {
+
+  private static JournalEvent relative(int number, String name) {
+    return new FamilyEvent.RelativeAdded(
+        "relative-" + number, Map.of("name", new Value.Text(name)));
+  }
+
+  private static ContactsView view(CasePageFixture fixture) {
+    return ContactsView.of(fixture.view(), fixture.caseFile(), List.of());
+  }
+
+  private static String render(String template, ContactsView view, Object page) {
+    return TestPageRenderer.page(
+        template, CaseHeader.subpage(view.caseView(), "Family contact"), page);
+  }
+
+  /** Two of three relatives have been told, ahead of the decision. */
+  private static CasePageFixture twoOfThreeTold() {
+    CasePageFixture fixture =
+        CasePageFixture.withStep("kent", "family-told")
+            .with(relative(1, "Ann <Reed>"), relative(2, "Bo Reed"), relative(3, "Cy Reed"));
+    for (String member : List.of("relative-1", "relative-2")) {
+      fixture.reported(
+          new ContactEvent.ContactMade(
+              "review-1", "family-told", member, Map.of("outcome", new Value.Choice("declined"))));
+    }
+    return fixture;
+  }
+
+  private static FormData form(String... fields) {
+    MultivaluedMap<String, String> sent = new MultivaluedHashMap<>();
+    for (int i = 0; i < fields.length; i += 2) {
+      sent.putSingle(fields[i], fields[i + 1]);
+    }
+    return new FormData(sent);
+  }
+
+  @Test
+  void render_in_every_type_of_review() {
+    CasePageFixture.all()
+        .forEach(
+            fixture -> {
+              ContactsView view = view(fixture.advance());
+              assertThat(
+                      render(
+                          "contacts/contacts.vm",
+                          view,
+                          ContactsPage.of(view, List.of("T-2026-0002"))))
+                  .contains("This family also appears in", "No one has been named");
+            });
+  }
+
+  @Test
+  void an_open_step_names_the_person_it_is_still_owed_to() {
+    ContactsView waiting = view(twoOfThreeTold());
+    ContactsView.StepProgress step =
+        waiting.steps().stream()
+            .filter(each -> each.status().step().id().equals("family-told"))
+            .findFirst()
+            .orElseThrow();
+    StepStatus open =
+        new StepStatus(
+            step.status().step(),
+            StepStatus.State.OPEN,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Map.of(),
+            Optional.empty(),
+            EndorsementHistory.none());
+    ContactsView view =
+        new ContactsView(
+            waiting.caseView(),
+            Optional.empty(),
+            waiting.contacts(),
+            List.of(new ContactsView.StepProgress(step.review(), open, step.progress())),
+            List.of());
+
+    assertThat(render("contacts/contacts.vm", view, ContactsPage.of(view, List.of())))
+        .contains(
+            "Contact is owed to 1 person.",
+            "Still owed to Cy Reed.",
+            "Ann &lt;Reed&gt;",
+            "people/relative-3/record?review=review-1");
+  }
+
+  @Test
+  void a_persons_page_leads_with_the_warning_and_shows_their_log_and_promises() {
+    ContactsView view =
+        view(
+            twoOfThreeTold()
+                .with(
+                    new ContactEvent.ContactDetailsRecorded(
+                        "relative-1",
+                        Map.of("safety-warning", new Value.Text("Never leave a message."))),
+                    new ContactEvent.PromiseMade(
+                        "promise-1",
+                        "relative-1",
+                        LocalDate.of(2026, 3, 17),
+                        Map.of("promise", new Value.Text("Send the terms.")))));
+
+    assertThat(
+            render(
+                "contacts/contact.vm", view, ContactPage.of(view, view.contacts().people().get(0))))
+        .containsSubsequence(
+            "Never leave a message.",
+            "Declined, 16 March 2026",
+            "Send the terms.",
+            "Due tomorrow",
+            "Contact log")
+        .as("no letter before a review involves them")
+        .doesNotContain("/letters/");
+  }
+
+  @Test
+  void the_details_form_saves_only_changes_and_clears_what_is_emptied() {
+    ContactsView view =
+        view(
+            twoOfThreeTold()
+                .with(
+                    new ContactEvent.ContactDetailsRecorded(
+                        "relative-1",
+                        Map.of(
+                            "telephone",
+                            new Value.Text("01632 960 001"),
+                            "language",
+                            new Value.Text("Polish")))));
+    CommandForm details = new ContactForms(view).details(view.contacts().people().get(0));
+
+    assertThat(
+            render(
+                "cases/command.vm",
+                view,
+                details.page(view.caseView(), "/a", "/b", FormData.empty(), List.of())))
+        .contains("value=\"Polish\"");
+    assertThat(details.toCommand(form("telephone", "01632 960 001", "language", "Polish")))
+        .isEmpty();
+    assertThat(details.toCommand(form("telephone", "", "language", "Polish")))
+        .contains(
+            new ContactCommand.ChangeContactDetails(
+                "relative-1", Map.of("telephone", new Value.NotKnown())));
+  }
+
+  @Test
+  void a_promise_needs_its_text_and_a_full_date() {
+    ContactsView view = view(twoOfThreeTold());
+
+    assertThat(
+            new ContactForms(view)
+                .promise(view.contacts().people().get(0))
+                .errors(form("by-year", "2027")))
+        .extracting(FieldError::control)
+        .containsExactly("promise", "by");
+  }
+}

@@ -1,0 +1,120 @@
+package org.candour.web.work.worklist;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.ListRows;
+import org.candour.domain.time.AtInstant;
+import org.candour.web.CasePageFixture;
+import org.candour.web.TestPageRenderer;
+import org.candour.web.common.MenuSection;
+import org.candour.web.common.Page;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
+
+@DisplayName("The work list")
+class WorkPageTest {
+  private final Caller caller = CasePageFixture.all().findFirst().orElseThrow().caller();
+
+  private String render(long total, ListRows.WorkRow... rows) {
+    ListRows.Work work =
+        new ListRows.Work(
+            new ListRows.Counts(3, 1, 2),
+            new ListRows.Page<>(List.of(rows), 2, 25, total),
+            List.of(
+                new ListRows.MeetingRow(
+                    "b", "Body", "m", new AtInstant(CasePageFixture.NOW), 1, Optional.empty())),
+            List.of(),
+            List.of());
+    return TestPageRenderer.page(
+        "worklist/work.vm",
+        Page.of(caller, MenuSection.WORK, "Work"),
+        WorkPage.of(
+            work,
+            List.of(),
+            caller,
+            new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
+            CasePageFixture.NOW));
+  }
+
+  @Test
+  void says_in_words_and_shape_that_something_is_overdue() {
+    String html =
+        render(
+            300,
+            new ListRows.WorkRow(
+                "T-1",
+                "Case T-1",
+                "Notify",
+                "R-1",
+                "Council",
+                CasePageFixture.NOW.minusSeconds(200_000),
+                true,
+                true));
+    assertTrue(html.contains("app-due--over"), html);
+    assertTrue(html.contains("Overdue by 2 days"), html);
+    assertTrue(html.contains("Showing 26 to 26 of 300"), html);
+    assertTrue(html.contains("aria-label=\"Page 12\""), html);
+  }
+
+  @Test
+  void lists_a_task_with_two_time_limits_once() {
+    ListRows.WorkRow task = outside("Decisions audited", Optional.of("audit"));
+    assertThat(render(2, task, task)).containsOnlyOnce("/duties#duty-audit\"");
+  }
+
+  @Test
+  void leads_to_the_duty_or_the_body_where_something_belongs_to_no_case() {
+    String html =
+        render(
+            300,
+            outside("Decisions audited", Optional.of("audit")),
+            outside("Meeting of the Board", Optional.empty()));
+    assertTrue(html.contains("/duties#duty-audit\""), html);
+    assertTrue(html.contains("/bodies/board\""), html);
+    assertFalse(html.contains(" in case "), html);
+  }
+
+  private static ListRows.WorkRow outside(String name, Optional<String> duty) {
+    return new ListRows.WorkRow(
+        "",
+        "Board",
+        name,
+        "R-3",
+        "Scrutineer",
+        CasePageFixture.NOW.plusSeconds(200_000),
+        false,
+        true,
+        Optional.of(new ListRows.Outside("board", duty)),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  @Test
+  void never_shows_a_target_as_overdue() {
+    String html =
+        render(
+            300,
+            new ListRows.WorkRow(
+                "T-1",
+                "Case T-1",
+                "Report",
+                "R-2",
+                "Council",
+                CasePageFixture.NOW.minusSeconds(200_000),
+                false,
+                true));
+    assertTrue(html.contains("Target passed by 2 days"), html);
+    assertFalse(html.contains("Overdue by"), html);
+  }
+
+  @Test
+  void says_so_when_nothing_is_due() {
+    assertTrue(render(0).contains("There are no tasks to show."));
+  }
+}
