@@ -11,6 +11,8 @@ import org.candour.application.common.request.ReferenceDataCache;
 import org.candour.application.common.store.LeaseRepository;
 import org.candour.application.common.store.PendingWorkRepository;
 import org.candour.application.common.store.Store;
+import org.candour.application.policy.casemigration.BackgroundWorkTrigger;
+import org.candour.application.policy.casemigration.CaseMigrationService;
 import org.candour.application.policy.casemigration.DryRunExecutor;
 import org.candour.domain.tenancy.PartnershipId;
 
@@ -30,25 +32,28 @@ public class BackgroundWork {
   /** How long before another node takes over if this one stops part-way. */
   private static final Duration LEASE = Duration.ofSeconds(30);
 
-  private final Casework casework;
+  private final BackgroundWorkTrigger trigger;
+  private final CaseMigrationService migrations;
   private final Store store;
   private final DryRunExecutor trials;
 
   @Inject
   public BackgroundWork(
-      Casework casework,
+      BackgroundWorkTrigger trigger,
+      CaseMigrationService migrations,
       Store store,
       ReferenceDataCache cache,
       PolicyTextService texts,
       InstantSource clock) {
-    this.casework = casework;
+    this.trigger = trigger;
+    this.migrations = migrations;
     this.store = store;
     this.trials = new DryRunExecutor(store, cache, texts, clock);
   }
 
   /** Returns the partnerships in which work was started on this node since the last call. */
   public Set<PartnershipId> takeTriggered() {
-    return casework.backgroundWorkTrigger().take();
+    return trigger.take();
   }
 
   /**
@@ -76,7 +81,7 @@ public class BackgroundWork {
     boolean moreWork =
         leaseAcquired
             && (trials.runNextBatch(partnership, TRIAL_BATCH_SIZE)
-                || casework.moves().migrateNextBatch(partnership, MIGRATION_BATCH_SIZE));
+                || migrations.migrateNextBatch(partnership, MIGRATION_BATCH_SIZE));
     if (leaseAcquired && !moreWork) {
       store.inTransactionWithRetry(
           tx -> tx.repository(LeaseRepository.class).tryLease(lease, node, Duration.ZERO));

@@ -1,5 +1,6 @@
 package org.candour.application;
 
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -72,7 +73,7 @@ import org.candour.application.work.worklist.ListService;
 import org.candour.engine.assessment.Assessment;
 
 /**
- * Facade over the application services, grouped by feature.
+ * Creates the application services. A class injects the services that it uses, not this one.
  *
  * <p>Every call names the partnership. The caller's permissions come from their appointments, which
  * are read in the same transaction.
@@ -107,18 +108,22 @@ public class Casework {
     return queries.now();
   }
 
+  @Produces
   public PartnershipService partnerships() {
     return new PartnershipService(queries);
   }
 
+  @Produces
   public HomeService home() {
     return new HomeService(queries);
   }
 
+  @Produces
   public ListService lists() {
     return new ListService(queries, attachments);
   }
 
+  @Produces
   public CaseService cases() {
     return new CaseService(runner, queries, Casework::followUp);
   }
@@ -129,225 +134,275 @@ public class Casework {
   }
 
   /** Returns the service for annual and highlight reports. */
+  @Produces
   public PeriodReportService periodReports() {
     return new PeriodReportService(runner, queries, cases());
   }
 
   /** Returns the service for the partnership overview and its charts. */
+  @Produces
   public BoardOverviewService boardOverview() {
     return new BoardOverviewService(queries);
   }
 
   /** Returns the service for risks, task groups and other work that is not a case. */
+  @Produces
   public MatterService matters() {
     return new MatterService(cases(), queries);
   }
 
+  @Produces
   public CaseOverviewService overview() {
     return new CaseOverviewService(queries);
   }
 
+  @Produces
   public AccessService access() {
     return new AccessService(runner, queries);
   }
 
+  @Produces
   public DeclarationService declarations() {
     return new DeclarationService(queries);
   }
 
+  @Produces
   public MeetingService meetings() {
     return new MeetingService(runner, queries);
   }
 
+  @Produces
   public ReferredTextService referredTexts() {
     return new ReferredTextService(runner, queries);
   }
 
+  @Produces
   public BusinessService business() {
     return new BusinessService(runner, queries);
   }
 
+  @Produces
   public MinutesService minutes() {
     return new MinutesService(runner, queries);
   }
 
+  @Produces
   public DutyService duties() {
     return new DutyService(runner, queries);
   }
 
+  @Produces
   public PeopleService people() {
     return new PeopleService(runner, queries);
   }
 
   /** Returns the service for the directory of named organisations. */
+  @Produces
   public OrganisationService organisations() {
     return new OrganisationService(runner, queries);
   }
 
   /** Returns the service for reviews imported from a partnership's own records. */
+  @Produces
   public HistoryService history() {
     return new HistoryService(runner, queries);
   }
 
+  @Produces
   public InvitationAcceptance invitationAcceptance() {
     return new InvitationAcceptance(runner);
   }
 
+  @Produces
   public MailService mail() {
     return new MailService(runner, queries);
   }
 
+  @Produces
   public ReminderService reminders() {
     return new ReminderService(queries);
   }
 
   /** Returns the service that emails the notices required by the policy. */
+  @Produces
   public NoticeService notices() {
     return new NoticeService(queries);
   }
 
   /** Returns the service for agency returns. */
+  @Produces
   public ReturnService returns() {
     return new ReturnService(runner, queries);
   }
 
   /** Returns the service for requesting and chasing agency returns. */
+  @Produces
   public ReturnRequestService returnRequests() {
     return new ReturnRequestService(runner, queries);
   }
 
   /** Returns the service for the actions that follow reviews. */
+  @Produces
   public ActionService actions() {
     return new ActionService(runner, queries);
   }
 
   /** Returns the service for users' private notes. */
+  @Produces
   public NoteService notes() {
     return new NoteService(queries);
   }
 
   /** Subject access requests. */
+  @Produces
   public SubjectAccessService subjectAccess() {
     return new SubjectAccessService(queries, attachments);
   }
 
+  @Produces
   public DocumentService documents() {
     return new DocumentService(runner, queries, attachments);
   }
 
+  @Produces
   public AuditService audits() {
     return new AuditService(runner, queries);
   }
 
+  @Produces
   public ReportService reports() {
     return new ReportService(runner, queries);
   }
 
+  @Produces
   public LetterheadService letterhead() {
     return new LetterheadService(queries);
   }
 
+  @Produces
   public CommissionService commissions() {
     return new CommissionService(runner, queries);
   }
 
+  @Produces
   public SharedNoteService sharedNotes() {
     return new SharedNoteService(runner, queries);
   }
 
   /** Returns the service for findings, and for the learning of one case or matter. */
+  @Produces
   public LearningService learning() {
     return new LearningService(runner, queries, MatterFollowUp::after);
   }
 
   /** Returns the service through which agencies answer bulletins and learning events. */
+  @Produces
   public SharingService sharing() {
     return new SharingService(runner, queries);
   }
 
   /** Returns the service for the links of course surveys. */
+  @Produces
   public SurveyService surveys() {
     return new SurveyService(queries.store(), queries.cache(), queries.clock());
   }
 
+  @Produces
   public LetterService letters() {
     return new LetterService(queries);
   }
 
+  @Produces
   public ContactService contacts() {
     return new ContactService(queries);
   }
 
+  @Produces
   public ClosureService closures() {
     return new ClosureService(runner, queries);
   }
 
+  @Produces
   public SetupTaskService setupTasks() {
     return new SetupTaskService(queries);
   }
 
+  @Produces
   public DraftService drafts() {
     return new DraftService(runner, queries);
   }
 
+  @Produces
   public VersionService versions() {
     return new VersionService(runner, queries);
   }
 
   /** Returns the service for the bundled policy templates. */
+  @Produces
   public TemplateService templates() {
     return new TemplateService(queries);
   }
 
   /** The offer of a newer bundled version of a partnership's framework. */
+  @Produces
   public PolicyUpdateService policyUpdates() {
     return new PolicyUpdateService(queries);
   }
 
   /** Returns the service for a scrutineer's audits and diary. */
+  @Produces
   public ScrutinyAuditService scrutinyAudits() {
     return new ScrutinyAuditService(runner, queries);
   }
 
   /** Returns the service that compares a scrutineer's partnerships. */
+  @Produces
   public ComparisonService comparisons() {
     return new ComparisonService(queries);
   }
 
+  @Produces
   public ScrutinyService scrutiny() {
     return new ScrutinyService(runner, queries);
   }
 
   /** Returns the service for dry runs of a policy against open cases. */
+  @Produces
   public DryRunService trials() {
     return new DryRunService(queries, trigger);
   }
 
   /** Returns the service that migrates cases to another policy version. */
+  @Produces
   public CaseMigrationService moves() {
     return new CaseMigrationService(runner, queries, trigger);
   }
 
   /** Returns the trigger for newly queued background work. */
-  BackgroundWorkTrigger backgroundWorkTrigger() {
+  @Produces
+  public BackgroundWorkTrigger backgroundWorkTrigger() {
     return trigger;
   }
 
   /** What is stored, and erasing chosen parts of it. */
+  @Produces
   public ErasureService erasure() {
     return new ErasureService(runner, queries);
   }
 
   /** Completes erasures in the background. */
+  @Produces
   public ErasureCleanup erasureCleanup() {
     return new ErasureCleanup(runner, queries);
   }
 
   /** Returns the service for retention periods and holds. */
+  @Produces
   public RetentionService retention() {
     return new RetentionService(runner, queries);
   }
 
+  @Produces
   public AuditTrailService auditTrail() {
     return new AuditTrailService(queries);
   }

@@ -66,6 +66,7 @@ class StrictRequirementsTest {
             new Actor(PeopleFixtures.CLERK, "clerk"),
             EntryBasis.ACT,
             Optional.empty(),
-            strictness));
+            strictness,
+            false));
   }
 }

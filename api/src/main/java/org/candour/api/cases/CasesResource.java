@@ -7,7 +7,6 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
@@ -18,7 +17,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.Compressed;
 import org.candour.api.common.filter.OutcomeResponses;
@@ -27,7 +26,7 @@ import org.candour.api.common.filter.ResponseContentTag;
 import org.candour.api.common.filter.ReturnPreference;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseSubmission;
 import org.candour.application.cases.CaseSubmission.Receipt;
 import org.candour.application.cases.CaseView;
@@ -38,6 +37,7 @@ import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.progress.ReviewFilter;
 import org.candour.application.work.worklist.CaseListFilter;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.framework.Framework;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @Compressed
 @RequestScoped
-public class CasesResource {
+public class CasesResource extends AbstractResource {
   private static final OutcomeResponses<CaseView> RESPONSES =
       new OutcomeResponses<>(CaseResponse::of, CaseView::tag);
   private static final OutcomeResponses<Receipt> RECEIPTS =
@@ -59,8 +59,8 @@ public class CasesResource {
   /** Body size limit in bytes. A referral or entry may contain several narratives. */
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ListService listService;
+  @Inject CaseService caseService;
   @Inject InstantSource clock;
 
   /**
@@ -69,7 +69,6 @@ public class CasesResource {
    */
   @GET
   public CaseListResponse list(
-      @PathParam("partnership") String partnership,
       @QueryParam("text") @DefaultValue("") String text,
       @QueryParam("status") @DefaultValue("") String status,
       @QueryParam("type") @DefaultValue("") String type,
@@ -77,19 +76,17 @@ public class CasesResource {
       @QueryParam("outcome") @DefaultValue("") String outcome,
       @QueryParam("page") @Nullable String page,
       @QueryParam("since") @Nullable String since) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     return QueryParams.cursor("since", since)
-        .map(mark -> CaseListResponse.changed(casework.lists().changed(user, mark)))
+        .map(mark -> CaseListResponse.changed(listService.changed(user, mark)))
         .orElseGet(
             () ->
                 CaseListResponse.of(
-                    casework
-                        .lists()
-                        .casesWithCursor(
-                            user,
-                            text,
-                            new CaseListFilter(status, new ReviewFilter(type, stage, outcome)),
-                            QueryParams.page(page))));
+                    listService.casesWithCursor(
+                        user,
+                        text,
+                        new CaseListFilter(status, new ReviewFilter(type, stage, outcome)),
+                        QueryParams.page(page))));
   }
 
   /** Creates a case and its first review from a referral. */
@@ -97,30 +94,21 @@ public class CasesResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.REFERRAL)
-  public Response refer(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers,
-      @Context UriInfo here) {
-    Framework framework = callers.caller(partnership).framework();
+  public Response refer(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
+    Framework framework = caller().framework();
     ReferralCommand.Refer referral = CaseCommandParser.referral(json, framework);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return RESPONSES.created(
-        casework.cases().refer(callers.tenantUser(partnership), referral, options),
-        here,
-        CaseView::reference);
+        caseService.refer(user(), referral, options), here, CaseView::reference);
   }
 
   /** Returns a case with its assessment, as known now or at an earlier instant. */
   @GET
   @Path("{reference}")
   public Response get(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @QueryParam("knownAt") @Nullable String knownAt,
-      @Context HttpHeaders headers) {
-    CaseView view = read(partnership, reference, knownAt);
+      @QueryParam("knownAt") @Nullable String knownAt, @Context HttpHeaders headers) {
+    CaseView view = read(knownAt);
     return ResponseContentTag.conditionalResponse(CaseResponse.of(view), knownAt, headers)
         .tag(view.tag())
         .build();
@@ -130,13 +118,11 @@ public class CasesResource {
   @GET
   @Path("{reference}/parts")
   public Response parts(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
       @QueryParam("only") @Nullable String only,
       @QueryParam("knownAt") @Nullable String knownAt,
       @Context HttpHeaders headers) {
     CasePartsResponse.Selection asked = CasePartsResponse.Selection.of(only);
-    CaseView view = read(partnership, reference, knownAt);
+    CaseView view = read(knownAt);
     return ResponseContentTag.conditionalResponse(
             asked.from(CaseResponse.of(view)), knownAt, headers)
         .tag(view.tag())
@@ -144,11 +130,11 @@ public class CasesResource {
   }
 
   /** Loads the case. Access is checked and logged however little of it is returned. */
-  private CaseView read(String partnership, String reference, @Nullable String knownAt) {
-    TenantUser user = callers.tenantUser(partnership);
+  private CaseView read(@Nullable String knownAt) {
+    TenantUser user = user();
     Optional<Instant> at = QueryParams.past("knownAt", knownAt, clock.instant());
-    return at.flatMap(instant -> casework.cases().view(user, reference, instant))
-        .or(() -> at.isPresent() ? Optional.empty() : casework.cases().view(user, reference))
+    return at.flatMap(instant -> caseService.view(user, reference, instant))
+        .or(() -> at.isPresent() ? Optional.empty() : caseService.view(user, reference))
         .filter(view -> !view.reference().isBlank()) // the case did not exist at that instant
         .orElseThrow(ProblemException::notFound);
   }
@@ -158,18 +144,14 @@ public class CasesResource {
   @Path("{reference}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response record(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = user();
     CommandOptionsParser options = new CommandOptionsParser(headers);
     boolean minimal = ReturnPreference.isMinimal(headers.getHeaderString(ReturnPreference.HEADER));
     CaseSubmission submission =
         new CaseSubmission(
             framework -> parse(json, framework, options), options.hasIdempotencyKey(), !minimal);
-    Outcome<Receipt> outcome = casework.cases().submit(user, reference, submission);
+    Outcome<Receipt> outcome = caseService.submit(user, reference, submission);
     return minimal && outcome instanceof Outcome.Done<Receipt> done
         ? ReturnPreference.minimalResponse(done.result().tag())
         : RECEIPTS.toResponse(outcome);

@@ -4,7 +4,6 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
@@ -13,19 +12,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.Compressed;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.HashChainCheckResponse;
 import org.candour.api.common.view.JournalEntryResponse;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.journal.JournalReader;
 import org.candour.application.common.store.ReadKind;
 import org.candour.application.common.store.StoredEntry;
+import org.candour.application.records.audittrail.AuditTrailService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,27 +36,21 @@ import org.jspecify.annotations.Nullable;
 @Produces(MediaType.APPLICATION_JSON)
 @Compressed
 @RequestScoped
-public class JournalResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class JournalResource extends AbstractResource {
+  @Inject CaseService caseService;
+  @Inject AuditTrailService auditTrailService;
 
   /**
    * Returns the entries in order. With {@code since}, returns only those after that sequence
    * number.
    */
   @GET
-  public Journal read(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @QueryParam("since") @Nullable String since) {
+  public Journal read(@QueryParam("since") @Nullable String since) {
     long after = QueryParams.nonNegative("since", since);
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     CaseView view =
-        casework
-            .cases()
-            .view(user, reference, ReadKind.JOURNAL)
-            .orElseThrow(ProblemException::notFound);
-    List<StoredEntry> stored = casework.auditTrail().entries(user, reference);
+        caseService.view(user, reference, ReadKind.JOURNAL).orElseThrow(ProblemException::notFound);
+    List<StoredEntry> stored = auditTrailService.entries(user, reference);
     boolean intact = JournalReader.isIntact(user.partnership(), stored);
     return new Journal(reference, HashChainCheckResponse.of(intact), entries(view, stored, after));
   }

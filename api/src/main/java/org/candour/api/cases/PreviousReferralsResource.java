@@ -5,17 +5,16 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Map;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.view.FrameworkAnswerParsers;
-import org.candour.application.Casework;
 import org.candour.application.common.command.ReferralCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.criteria.Facts;
 import org.candour.domain.criteria.Value;
 import org.candour.http.MaxBodySize;
@@ -29,20 +28,19 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/referred-before")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PreviousReferralsResource {
+public class PreviousReferralsResource extends AbstractResource {
   /** The same body size limit as a referral, in bytes. */
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ListService listService;
 
   /** Returns the cases accessible to the caller that match a referral's facts. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.COMPARISON)
-  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest json) {
-    Caller caller = callers.caller(partnership);
+  public CaseSearchResponse find(JsonRequest json) {
+    Caller caller = caller();
     Facts facts =
         new Facts(FrameworkAnswerParsers.facts(caller.framework()).parseAll(json, "facts"));
     List<Map<String, Value>> relatives =
@@ -50,6 +48,6 @@ public class PreviousReferralsResource {
             .map(ReferralCommand.ReferredFamily::relatives)
             .orElse(List.of());
     json.validate();
-    return CaseSearchResponse.of(casework.lists().referredBefore(caller.who(), facts, relatives));
+    return CaseSearchResponse.of(listService.referredBefore(caller.who(), facts, relatives));
   }
 }

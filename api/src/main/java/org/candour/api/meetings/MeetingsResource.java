@@ -15,14 +15,14 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.MeetingRowResponse;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
@@ -30,9 +30,12 @@ import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.DutyService;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.application.meetings.MemberAttendanceRow;
 import org.candour.application.reviews.reports.RecordedAnswers;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.pathway.Step;
 import org.candour.engine.assessment.ReviewStatus;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
@@ -42,7 +45,7 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class MeetingsResource {
+public class MeetingsResource extends AbstractResource {
   private static final OutcomeResponses<MeetingView> MEETING_RESPONSES =
       new OutcomeResponses<>(MeetingResponse::of, MeetingView::tag);
 
@@ -52,24 +55,25 @@ public class MeetingsResource {
   /** Body size limit in bytes. A decision may contain several narratives. */
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ListService listService;
+  @Inject DutyService dutyService;
+  @Inject MeetingService meetingService;
+  @Inject CaseService caseService;
 
   /** Lists the meetings of all bodies. */
   @GET
   @Path("meetings")
-  public Meetings list(@PathParam("partnership") String partnership) {
-    TenantUser user = callers.caller(partnership).who();
-    return new Meetings(
-        casework.lists().meetings(user).stream().map(MeetingRowResponse::of).toList());
+  public Meetings list() {
+    TenantUser user = caller().who();
+    return new Meetings(listService.meetings(user).stream().map(MeetingRowResponse::of).toList());
   }
 
   /** Lists the bodies in the framework in force. */
   @GET
   @Path("bodies")
-  public Bodies bodies(@PathParam("partnership") String partnership) {
+  public Bodies bodies() {
     return new Bodies(
-        callers.caller(partnership).framework().bodies().values().stream()
+        caller().framework().bodies().values().stream()
             .map(constitution -> new BodyRow(constitution.body().id(), constitution.body().name()))
             .toList());
   }
@@ -77,11 +81,9 @@ public class MeetingsResource {
   /** Returns a body's programme of meetings, duties and standing agenda. */
   @GET
   @Path("bodies/{body}")
-  public Response body(
-      @PathParam("partnership") String partnership, @PathParam("body") String body) {
-    return casework
-        .duties()
-        .of(callers.tenantUser(partnership), body)
+  public Response body(@PathParam("body") String body) {
+    return dutyService
+        .of(user(), body)
         .map(view -> BODY_RESPONSES.ok(view).build())
         .orElseThrow(ProblemException::notFound);
   }
@@ -89,13 +91,12 @@ public class MeetingsResource {
   /** Returns the attendance record of a body's members. */
   @GET
   @Path("bodies/{body}/attendance")
-  public Attendance attendance(
-      @PathParam("partnership") String partnership, @PathParam("body") String body) {
-    Caller caller = callers.caller(partnership);
+  public Attendance attendance(@PathParam("body") String body) {
+    Caller caller = caller();
     if (caller.framework().body(body).isEmpty()) {
       throw ProblemException.notFound();
     }
-    return new Attendance(casework.meetings().attendance(caller.who(), body));
+    return new Attendance(meetingService.attendance(caller.who(), body));
   }
 
   /** Calls a meeting. */
@@ -103,17 +104,16 @@ public class MeetingsResource {
   @Path("bodies/{body}/meetings")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response call(
-      @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       JsonRequest json,
       @Context HttpHeaders headers,
       @Context UriInfo here) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     NewMeetingCommand.CallMeeting calls = MeetingCommandParser.call(json, body);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return MEETING_RESPONSES.created(
-        casework.meetings().call(user, body, calls.startsAt(), calls.mode(), options),
+        meetingService.call(user, body, calls.startsAt(), calls.mode(), options),
         here,
         view -> view.status().meeting());
   }
@@ -121,13 +121,9 @@ public class MeetingsResource {
   /** Returns a meeting with its items, its attendance and each item's quorum. */
   @GET
   @Path("bodies/{body}/meetings/{meeting}")
-  public Response get(
-      @PathParam("partnership") String partnership,
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting) {
-    return casework
-        .meetings()
-        .view(callers.tenantUser(partnership), body, meeting)
+  public Response get(@PathParam("body") String body, @PathParam("meeting") String meeting) {
+    return meetingService
+        .view(user(), body, meeting)
         .map(view -> MEETING_RESPONSES.ok(view).build())
         .orElseThrow(ProblemException::notFound);
   }
@@ -136,17 +132,16 @@ public class MeetingsResource {
   @GET
   @Path("bodies/{body}/meetings/{meeting}/items/{item}/suggested-answers")
   public SuggestedAnswersResponse suggestedAnswers(
-      @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
       @PathParam("item") String itemId) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     MeetingView view =
-        casework.meetings().view(user, body, meeting).orElseThrow(ProblemException::notFound);
+        meetingService.view(user, body, meeting).orElseThrow(ProblemException::notFound);
     ItemStanding item = view.status().item(itemId).orElseThrow(ProblemException::notFound);
     CaseView inCase =
         Optional.ofNullable(view.cases().get(item.caseId()))
-            .flatMap(label -> casework.cases().view(user, label.reference()))
+            .flatMap(label -> caseService.view(user, label.reference()))
             .orElseThrow(ProblemException::notFound);
     ReviewStatus review =
         inCase.assessment().review(item.review()).orElseThrow(ProblemException::notFound);
@@ -161,26 +156,23 @@ public class MeetingsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response record(
-      @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
       JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     MeetingView view =
-        casework.meetings().view(user, body, meeting).orElseThrow(ProblemException::notFound);
+        meetingService.view(user, body, meeting).orElseThrow(ProblemException::notFound);
     MeetingCommand command = MeetingCommandParser.read(json, view.framework());
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return MEETING_RESPONSES.toResponse(
-        casework
-            .meetings()
-            .execute(
-                user,
-                body,
-                meeting,
-                command,
-                CommandOptionsParser.checkIfMatchPresent(command, options)));
+        meetingService.execute(
+            user,
+            body,
+            meeting,
+            command,
+            CommandOptionsParser.checkIfMatchPresent(command, options)));
   }
 
   /** Members' attendance over the last twelve months. */

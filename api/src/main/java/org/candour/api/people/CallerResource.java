@@ -1,15 +1,13 @@
 package org.candour.api.people;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Set;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.common.request.Caller;
 
@@ -22,13 +20,12 @@ import org.candour.application.common.request.Caller;
 @Path("partnerships/{partnership}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class CallerResource {
-  @Inject ApiCallerResolver callers;
+public class CallerResource extends AbstractResource {
 
   /** Returns the caller's capacities and the framework version in force today. */
   @GET
-  public CallerResponse get(@PathParam("partnership") String partnership) {
-    Caller caller = callers.caller(partnership);
+  public CallerResponse get() {
+    Caller caller = caller();
     return new CallerResponse(
         partnership,
         caller.name(),

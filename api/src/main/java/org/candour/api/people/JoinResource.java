@@ -1,6 +1,7 @@
 package org.candour.api.people;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
@@ -11,25 +12,30 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
+import org.candour.api.people.auth.TokenProfileParser;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.people.AccountProfile;
 import org.candour.application.people.admin.InvitationLinkService;
 import org.candour.application.people.admin.InvitationLinkService.InvitationDetails;
 import org.candour.application.people.admin.InvitationLinkService.Standing;
+import org.candour.http.DemoSignIns;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.eclipse.microprofile.jwt.JsonWebToken;
 
 /** REST endpoint with which the caller accepts an invitation to a partnership. */
 @Path("join")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class JoinResource {
+public class JoinResource extends AbstractResource {
+  @Inject JsonWebToken token;
+  @Inject Instance<DemoSignIns> demoUsers;
 
-  @Inject ApiCallerResolver callers;
   @Inject InvitationLinkService invitationLinks;
 
   /**
@@ -44,8 +50,7 @@ public class JoinResource {
     json.validate();
     String partnership = parts.length < 2 ? "" : parts[parts.length - 2];
     InvitationDetails invited =
-        invitationLinks.join(
-            partnership, parts[parts.length - 1], callers.person(), callers.profile());
+        invitationLinks.join(partnership, parts[parts.length - 1], account(), profile());
     if (invited.status() == Standing.WAITING && knowsWaiting(headers)) {
       return Response.accepted(new Joined(partnership, true)).build();
     }
@@ -63,4 +68,11 @@ public class JoinResource {
 
   /** The partnership that the caller has joined, or is waiting to join. */
   public record Joined(String partnership, boolean awaitingConfirmation) implements JsonResponse {}
+
+  /** Returns the caller's name and email address. */
+  private AccountProfile profile() {
+    return demoUsers.isResolvable() && demoUsers.get().isDemoUser(account().value())
+        ? AccountProfile.DEMO
+        : TokenProfileParser.parse(token.getRawToken());
+  }
 }

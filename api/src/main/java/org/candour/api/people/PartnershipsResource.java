@@ -7,23 +7,22 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 
 /** REST endpoint listing the partnerships in which the caller has a role. */
 @Path("partnerships")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PartnershipsResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class PartnershipsResource extends AbstractResource {
+  @Inject PartnershipService partnershipService;
 
   /** Lists them in name order. */
   @GET
   public Partnerships list() {
     return new Partnerships(
-        casework.partnerships().of(callers.person()).stream()
+        partnershipService.of(account()).stream()
             .map(m -> new Partnership(m.partnership(), m.name()))
             .toList());
   }

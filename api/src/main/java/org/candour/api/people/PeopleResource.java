@@ -6,7 +6,6 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
@@ -19,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
@@ -28,13 +27,15 @@ import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.HashChainCheckResponse;
 import org.candour.api.common.view.JournalEntryResponse;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.StoredEntry;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
+import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.work.worklist.ListService;
 import org.candour.http.MaxBodySize;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +46,13 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/people")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PeopleResource {
+public class PeopleResource extends AbstractResource {
   /** Body size limit in bytes. A declaration about a person may contain a narrative. */
   private static final int MAX_BODY_BYTES = 64 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject PeopleService peopleService;
+  @Inject ListService listService;
+  @Inject AuditTrailService auditTrailService;
   @Inject Config config;
 
   /**
@@ -58,11 +60,9 @@ public class PeopleResource {
    * given date.
    */
   @GET
-  public Response list(
-      @PathParam("partnership") String partnership, @QueryParam("day") @Nullable String day) {
-    TenantUser user = callers.tenantUser(partnership);
-    return casework
-        .people()
+  public Response list(@QueryParam("day") @Nullable String day) {
+    TenantUser user = user();
+    return peopleService
         .view(user, QueryParams.day("day", day))
         .map(view -> responses(user).ok(view).build())
         .orElseThrow(ProblemException::notFound);
@@ -74,7 +74,7 @@ public class PeopleResource {
    */
   private OutcomeResponses<PeopleView> responses(TenantUser user) {
     return new OutcomeResponses<>(
-        view -> PeopleResponse.of(view, user.person(), casework.lists().unassignedWork(user)),
+        view -> PeopleResponse.of(view, user.person(), listService.unassignedWork(user)),
         PeopleView::tag);
   }
 
@@ -83,35 +83,25 @@ public class PeopleResource {
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response record(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = user();
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
-    PeopleCommand command =
-        PeopleCommandParser.read(json, callers.caller(partnership).framework(), handsOver);
+    PeopleCommand command = PeopleCommandParser.read(json, caller().framework(), handsOver);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return responses(user)
         .toResponse(
-            casework
-                .people()
-                .execute(
-                    user, command, CommandOptionsParser.checkIfMatchPresent(command, options)));
+            peopleService.execute(
+                user, command, CommandOptionsParser.checkIfMatchPresent(command, options)));
   }
 
   /** Returns the partnership's own journal in order, optionally only after a sequence number. */
   @GET
   @Path("journal")
-  public Journal journal(
-      @PathParam("partnership") String partnership, @QueryParam("since") @Nullable String since) {
+  public Journal journal(@QueryParam("since") @Nullable String since) {
     long after = QueryParams.nonNegative("since", since);
     PeopleHistory history =
-        casework
-            .auditTrail()
-            .ofPartnership(callers.tenantUser(partnership))
-            .orElseThrow(ProblemException::notFound);
+        auditTrailService.ofPartnership(user()).orElseThrow(ProblemException::notFound);
     Map<Long, StoredEntry> stored =
         history.stored().stream()
             .collect(Collectors.toMap(StoredEntry::place, Function.identity()));

@@ -15,17 +15,18 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.command.CaseMigrationCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.application.policy.casemigration.CaseMigrationService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -38,21 +39,16 @@ import org.candour.proof.ByteString;
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class CaseMigrationResource {
+public class CaseMigrationResource extends AbstractResource {
   private static final Pattern NUMBER = Pattern.compile("[1-9]\\d{0,8}");
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject VersionService versionService;
+  @Inject DryRunService dryRunService;
+  @Inject CaseMigrationService caseMigrationService;
+  @Inject PartnershipService partnershipService;
 
   @PathParam("version")
   String version = "";
-
-  private TenantUser tenantUser() {
-    return callers.tenantUser(partnership);
-  }
 
   private int versionNumber() {
     return Optional.of(version)
@@ -68,18 +64,15 @@ public class CaseMigrationResource {
   public Response startDryRun() {
     return Response.accepted(
             CaseDryRunResponse.of(
-                casework
-                    .versions()
-                    .find(tenantUser(), versionNumber())
+                versionService
+                    .find(user(), versionNumber())
                     .flatMap(VersionView::policy)
                     .flatMap(
                         policyText ->
-                            casework
-                                .trials()
-                                .begin(
-                                    tenantUser(),
-                                    DryRunService.version(versionNumber()),
-                                    ByteString.utf8(policyText.text())))
+                            dryRunService.begin(
+                                user(),
+                                DryRunService.version(versionNumber()),
+                                ByteString.utf8(policyText.text())))
                     .orElseThrow(ProblemException::notFound)))
         .build();
   }
@@ -88,9 +81,8 @@ public class CaseMigrationResource {
   @GET
   @Path("{version}/cases")
   public CaseDryRunResponse dryRunStatus() {
-    return casework
-        .trials()
-        .view(tenantUser(), DryRunService.version(versionNumber()))
+    return dryRunService
+        .view(user(), DryRunService.version(versionNumber()))
         .map(CaseDryRunResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -99,7 +91,7 @@ public class CaseMigrationResource {
   @POST
   @Path("{version}/cases/stop")
   public CaseDryRunResponse stopDryRun() {
-    casework.trials().stop(tenantUser(), DryRunService.version(versionNumber()));
+    dryRunService.stop(user(), DryRunService.version(versionNumber()));
     return dryRunStatus();
   }
 
@@ -114,7 +106,7 @@ public class CaseMigrationResource {
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.moves().begin(tenantUser(), command, options),
+        caseMigrationService.begin(user(), command, options),
         Response.Status.ACCEPTED,
         CaseMigrationResponse::of);
   }
@@ -123,16 +115,15 @@ public class CaseMigrationResource {
   @GET
   @Path("{version}/moves")
   public CaseMigrationResponse migrationStatus() {
-    Caller caller = callers.caller(partnership);
+    Caller caller = caller();
     int asked = versionNumber();
     boolean published =
-        casework.partnerships().frameworks(caller.who()).stream()
+        partnershipService.frameworks(caller.who()).stream()
             .anyMatch(storedFramework -> storedFramework.version() == asked);
     if (!published || !(caller.inBusinessUnit() || caller.scrutineer())) {
       throw ProblemException.notFound();
     }
-    return casework
-        .moves()
+    return caseMigrationService
         .view(caller.who(), asked)
         .map(CaseMigrationResponse::of)
         .orElseGet(() -> CaseMigrationResponse.none(asked));
@@ -142,7 +133,7 @@ public class CaseMigrationResource {
   @POST
   @Path("{version}/moves/stop")
   public CaseMigrationResponse stopMigration() {
-    casework.moves().stop(tenantUser(), versionNumber());
+    caseMigrationService.stop(user(), versionNumber());
     return migrationStatus();
   }
 }

@@ -5,38 +5,33 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
+import org.candour.application.policy.VersionService;
 
 /** REST endpoint with which a partnership confirms interpretations of unclear source documents. */
 @Path("partnerships/{partnership}/policy/readings")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ConfirmedInterpretationsResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class ConfirmedInterpretationsResource extends AbstractResource {
+  @Inject VersionService versionService;
 
   /** Confirms how the policy in force interprets a rule. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response confirm(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
+  public Response confirm(JsonRequest json, @Context HttpHeaders headers) {
     String rule = json.text("rule");
     json.validate();
     return PolicyVersionResponse.execute(
-        casework.versions(),
-        callers.tenantUser(partnership),
+        versionService,
+        user(),
         new PolicyVersionCommand.ConfirmReading(rule),
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }

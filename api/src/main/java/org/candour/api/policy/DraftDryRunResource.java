@@ -9,10 +9,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -22,27 +22,24 @@ import org.candour.proof.ByteString;
 @Path("partnerships/{partnership}/drafts")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class DraftDryRunResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class DraftDryRunResource extends AbstractResource {
+  @Inject DraftService draftService;
+  @Inject DryRunService dryRunService;
 
   /** Starts a dry run of the draft's latest text on all open cases. */
   @POST
   @Path("{draft}/trial")
   @RateLimited(RateLimit.TRIAL)
-  public Response begin(
-      @PathParam("partnership") String partnership, @PathParam("draft") String draft) {
-    TenantUser user = callers.tenantUser(partnership);
+  public Response begin(@PathParam("draft") String draft) {
+    TenantUser user = user();
     ByteString text =
-        casework
-            .drafts()
+        draftService
             .draft(user, draft)
             .map(draftView -> ByteString.utf8(draftView.policy().text()))
             .orElseThrow(ProblemException::notFound);
     return Response.accepted(
             CaseDryRunResponse.of(
-                casework
-                    .trials()
+                dryRunService
                     .begin(user, DryRunService.draft(draft), text)
                     .orElseThrow(ProblemException::notFound)))
         .build();
@@ -51,11 +48,9 @@ public class DraftDryRunResource {
   /** Returns the dry run's progress and findings. */
   @GET
   @Path("{draft}/trial")
-  public CaseDryRunResponse status(
-      @PathParam("partnership") String partnership, @PathParam("draft") String draft) {
-    return casework
-        .trials()
-        .view(callers.tenantUser(partnership), DryRunService.draft(draft))
+  public CaseDryRunResponse status(@PathParam("draft") String draft) {
+    return dryRunService
+        .view(user(), DryRunService.draft(draft))
         .map(CaseDryRunResponse::of)
         .orElseThrow(ProblemException::notFound);
   }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
@@ -34,8 +34,10 @@ import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetAsideDraftView;
+import org.candour.application.policy.VersionService;
 import org.candour.config.cleanup.SavedTextCleaner;
 import org.candour.config.error.ErrorCollector;
 import org.candour.domain.time.LondonTime;
@@ -47,7 +49,7 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/drafts")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class DraftsResource {
+public class DraftsResource extends AbstractResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;
 
@@ -68,22 +70,20 @@ public class DraftsResource {
                   new PolicyDraftCommand.UpdateDraft(
                       draft, json.optionalOneOf("keeps", Map.of("ours", true, "theirs", false))));
 
-  @Inject ApiCallerResolver callers;
+  @Inject DraftService draftService;
+  @Inject VersionService versionService;
   @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** Lists all drafts, newest first. */
   @GET
   public DraftList list() {
-    TenantUser user = callers.tenantUser(partnership);
-    callers.caller(partnership);
+    TenantUser user = user();
+    caller();
     Map<String, String> left =
-        casework.drafts().aside(user).stream()
+        draftService.aside(user).stream()
             .collect(Collectors.toMap(view -> view.draft().id(), SetAsideDraftView::left));
     return new DraftList(
-        casework.drafts().all(user).stream()
+        draftService.all(user).stream()
             .map(
                 draftRow ->
                     DraftResponse.DraftLine.of(draftRow, left.getOrDefault(draftRow.id(), "")))
@@ -94,7 +94,7 @@ public class DraftsResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response create(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     Optional<Integer> version = json.optionalSequenceNumber("version").map(Math::toIntExact);
     Optional<String> template = json.optionalText("template");
     if (version.isPresent() && template.isPresent()) {
@@ -114,9 +114,8 @@ public class DraftsResource {
             .orElseGet(() -> new PolicyDraftCommand.BeginDraft(version, Optional.empty()));
     return responses()
         .created(
-            casework
-                .drafts()
-                .execute(user, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
+            draftService.execute(
+                user, begin, new CommandOptionsParser(headers).idempotencyKeyOnly()),
             here,
             draft -> draft.draft().id());
   }
@@ -134,8 +133,7 @@ public class DraftsResource {
   @Path("{draft}/review")
   @RateLimited(RateLimit.POLICY)
   public DraftReviewResponse review(@PathParam("draft") String draft) {
-    return new DraftReviewer(casework, callers.tenantUser(partnership), requireDraft(draft))
-        .response();
+    return new DraftReviewer(casework, user(), requireDraft(draft)).response();
   }
 
   /** Executes the command selected by {@code do}, such as undo, set aside or discard. */
@@ -144,7 +142,7 @@ public class DraftsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   public Response act(
       @PathParam("draft") String draft, JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     // a missing draft gives 404 before the body is validated
     DraftReviewer reviewer = new DraftReviewer(casework, user, requireDraft(draft));
     Map<String, BiFunction<JsonRequest, String, PolicyDraftCommand>> acts = new HashMap<>(ACTS);
@@ -162,9 +160,8 @@ public class DraftsResource {
     json.validate();
     return responses()
         .toResponse(
-            casework
-                .drafts()
-                .execute(user, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
+            draftService.execute(
+                user, command, new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 
   /** Replaces the policy text, based on the revision in {@code If-Match}. */
@@ -201,8 +198,8 @@ public class DraftsResource {
     String summary = json.narrative("summary");
     json.validate();
     return PolicyVersionResponse.execute(
-        casework.versions(),
-        callers.tenantUser(partnership),
+        versionService,
+        user(),
         new PolicyVersionCommand.SendDraft(draft, revision, from, summary),
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
@@ -216,21 +213,19 @@ public class DraftsResource {
   }
 
   private Response write(String draft, HttpHeaders headers, UnaryOperator<PolicyText> change) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     requireDraft(draft);
     int seen = revision(new CommandOptionsParser(headers).requireIfMatch());
     PolicyText old =
-        casework.drafts().text(user, draft, seen).orElseThrow(DraftsResource::invalidIfMatch);
+        draftService.text(user, draft, seen).orElseThrow(DraftsResource::invalidIfMatch);
     PolicyText policyText = change.apply(old);
     return responses()
         .toResponse(
-            casework
-                .drafts()
-                .execute(
-                    user,
-                    new PolicyDraftCommand.ReviseDraft(
-                        draft, seen, policyText.text(), policyText.examples()),
-                    new CommandOptionsParser(headers).idempotencyKeyOnly()));
+            draftService.execute(
+                user,
+                new PolicyDraftCommand.ReviseDraft(
+                    draft, seen, policyText.text(), policyText.examples()),
+                new CommandOptionsParser(headers).idempotencyKeyOnly()));
   }
 
   /** Decodes uploaded YAML in any supported encoding, rejecting content that is not text. */
@@ -263,15 +258,12 @@ public class DraftsResource {
 
   private OutcomeResponses<DraftView> responses() {
     return new OutcomeResponses<>(
-        draft -> DraftResponse.of(draft, LondonTime.dayOf(casework.now())),
+        draft -> DraftResponse.of(draft, LondonTime.dayOf(now())),
         draft -> Integer.toString(draft.draft().revision()));
   }
 
   private DraftView requireDraft(String draft) {
-    return casework
-        .drafts()
-        .draft(callers.tenantUser(partnership), draft)
-        .orElseThrow(ProblemException::notFound);
+    return draftService.draft(user(), draft).orElseThrow(ProblemException::notFound);
   }
 
   /** Drafts, newest first. */

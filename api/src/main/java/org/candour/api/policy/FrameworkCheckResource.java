@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.config.FrameworkReadResult;
 import org.candour.config.FrameworkReader;
@@ -32,12 +32,11 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class FrameworkCheckResource {
+public class FrameworkCheckResource extends AbstractResource {
   private static final String YAML = "application/yaml";
   private static final int MAX_BODY_BYTES = 1024 * 1024;
   private static final Duration TIME_LIMIT = Duration.ofSeconds(20);
 
-  @Inject ApiCallerResolver callers;
   @Inject PublishedFrameworkLoader published;
   @Inject InstantSource clock;
 
@@ -47,8 +46,8 @@ public class FrameworkCheckResource {
   @RateLimited(RateLimit.TRIAL)
   @Consumes(YAML)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Trial framework(@PathParam("partnership") String partnership, byte[] yaml) {
-    PartnershipId here = callers.caller(partnership).who().partnership();
+  public Trial framework(byte[] yaml) {
+    PartnershipId here = caller().who().partnership();
     return runExamples(
         new FrameworkReader()
             .read(yaml, UploadContext.to(here, LondonTime.dayOf(clock.instant()))));
@@ -60,12 +59,8 @@ public class FrameworkCheckResource {
   @RateLimited(RateLimit.TRIAL)
   @Consumes(YAML)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Trial examples(
-      @PathParam("partnership") String partnership,
-      @PathParam("version") String version,
-      byte[] yaml) {
-    return runExamples(
-        new FrameworkReader().examples(published.load(callers.caller(partnership), version), yaml));
+  public Trial examples(@PathParam("version") String version, byte[] yaml) {
+    return runExamples(new FrameworkReader().examples(published.load(caller(), version), yaml));
   }
 
   private static Trial runExamples(FrameworkReadResult reading) {

@@ -11,10 +11,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.StoredFramework;
 
@@ -22,23 +22,21 @@ import org.candour.application.common.store.StoredFramework;
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class FrameworksResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class FrameworksResource extends AbstractResource {
+  @Inject PartnershipService partnershipService;
 
   /** Lists all versions, oldest first. */
   @GET
-  public Versions list(@PathParam("partnership") String partnership) {
-    Caller caller = callers.caller(partnership);
+  public Versions list() {
+    Caller caller = caller();
     return new Versions(stored(caller).stream().map(f -> version(f, caller)).toList());
   }
 
   /** Returns one version with its text. */
   @GET
   @Path("{version}")
-  public Published get(
-      @PathParam("partnership") String partnership, @PathParam("version") String version) {
-    Caller caller = callers.caller(partnership);
+  public Published get(@PathParam("version") String version) {
+    Caller caller = caller();
     return stored(caller).stream()
         .filter(f -> Integer.toString(f.version()).equals(version))
         .findFirst()
@@ -47,7 +45,7 @@ public class FrameworksResource {
   }
 
   private List<StoredFramework> stored(Caller caller) {
-    return casework.partnerships().frameworks(caller.who());
+    return partnershipService.frameworks(caller.who());
   }
 
   private static Version version(StoredFramework stored, Caller caller) {

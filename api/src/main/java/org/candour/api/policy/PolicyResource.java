@@ -9,10 +9,10 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.policy.calendar.ClosureView;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.config.prose.PolicyMarkdownRenderer;
@@ -23,21 +23,19 @@ import org.candour.http.RateLimited;
 /** REST endpoint for a published version in plain English, as JSON or Markdown. */
 @Path("partnerships/{partnership}/frameworks")
 @RequestScoped
-public class PolicyResource {
+public class PolicyResource extends AbstractResource {
   private static final String MARKDOWN = "text/markdown;charset=UTF-8";
 
-  @Inject ApiCallerResolver callers;
   @Inject PublishedFrameworkLoader published;
-  @Inject Casework casework;
+  @Inject ClosureService closureService;
 
   /** Returns each statement with its rule, as JSON. */
   @GET
   @Path("{version}/policy")
   @RateLimited(RateLimit.POLICY)
   @Produces(MediaType.APPLICATION_JSON)
-  public PolicyResponse asJson(
-      @PathParam("partnership") String partnership, @PathParam("version") String version) {
-    return PolicyResponse.of(plain(partnership, version));
+  public PolicyResponse asJson(@PathParam("version") String version) {
+    return PolicyResponse.of(plain(version));
   }
 
   /** Returns the policy as Markdown. JSON is the default if the client states no preference. */
@@ -45,9 +43,8 @@ public class PolicyResource {
   @Path("{version}/policy")
   @RateLimited(RateLimit.POLICY)
   @Produces(MARKDOWN + ";qs=0.5")
-  public String asMarkdown(
-      @PathParam("partnership") String partnership, @PathParam("version") String version) {
-    return PolicyMarkdownRenderer.of(plain(partnership, version));
+  public String asMarkdown(@PathParam("version") String version) {
+    return PolicyMarkdownRenderer.of(plain(version));
   }
 
   /** Returns the sections that contain every word of the query. */
@@ -56,10 +53,8 @@ public class PolicyResource {
   @RateLimited(RateLimit.POLICY)
   @Produces(MediaType.APPLICATION_JSON)
   public PolicySearchResponse search(
-      @PathParam("partnership") String partnership,
-      @PathParam("version") String version,
-      @QueryParam("q") @DefaultValue("") String query) {
-    return PolicySearchResponse.of(new PolicySearch(plain(partnership, version), query).results());
+      @PathParam("version") String version, @QueryParam("q") @DefaultValue("") String query) {
+    return PolicySearchResponse.of(new PolicySearch(plain(version), query).results());
   }
 
   /** Returns each review type's steps as its diagram shows them, with sample due dates. */
@@ -67,16 +62,15 @@ public class PolicyResource {
   @Path("{version}/pathways")
   @RateLimited(RateLimit.POLICY)
   @Produces(MediaType.APPLICATION_JSON)
-  public PathwaysResponse pathways(
-      @PathParam("partnership") String partnership, @PathParam("version") String version) {
-    Caller caller = callers.caller(partnership);
+  public PathwaysResponse pathways(@PathParam("version") String version) {
+    Caller caller = caller();
     ClosureView calendar =
-        casework.closures().view(caller.who()).orElseThrow(ProblemException::notFound);
+        closureService.view(caller.who()).orElseThrow(ProblemException::notFound);
     return PathwaysResponse.of(
         published.load(caller, version), calendar.today(), calendar.calendar());
   }
 
-  private PlainPolicy plain(String partnership, String version) {
-    return PlainPolicy.of(published.load(callers.caller(partnership), version));
+  private PlainPolicy plain(String version) {
+    return PlainPolicy.of(published.load(caller(), version));
   }
 }

@@ -6,17 +6,16 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -30,14 +29,11 @@ import org.candour.proof.ByteString;
 @Path("partnerships/{partnership}/frameworks/trial/cases")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PolicyTextDryRunResource {
+public class PolicyTextDryRunResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 1024 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject VersionService versionService;
+  @Inject DryRunService dryRunService;
 
   /** Starts a dry run of the policy that submitting this text would propose. */
   @POST
@@ -45,18 +41,16 @@ public class PolicyTextDryRunResource {
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.TRIAL)
   public Response begin(byte[] yaml) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     PolicyVersionCommand.ProposeText proposed =
         new PolicyVersionCommand.ProposeText(
             DraftsResource.decodeText(yaml), Optional.empty(), LocalDate.EPOCH, "", false);
     return Response.accepted(
-            casework
-                .versions()
+            versionService
                 .mergeImport(user, proposed)
                 .map(text -> ByteString.utf8(text.policy().text()))
                 .flatMap(
-                    text ->
-                        casework.trials().begin(user, DryRunService.textOf(user.person()), text))
+                    text -> dryRunService.begin(user, DryRunService.textOf(user.person()), text))
                 .map(CaseDryRunResponse::of)
                 .orElseThrow(ProblemException::notFound))
         .build();
@@ -65,9 +59,8 @@ public class PolicyTextDryRunResource {
   /** Returns the dry run's progress and findings. */
   @GET
   public CaseDryRunResponse status() {
-    TenantUser user = callers.tenantUser(partnership);
-    return casework
-        .trials()
+    TenantUser user = user();
+    return dryRunService
         .view(user, DryRunService.textOf(user.person()))
         .map(CaseDryRunResponse::of)
         .orElseThrow(ProblemException::notFound);

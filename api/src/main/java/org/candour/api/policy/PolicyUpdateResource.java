@@ -4,17 +4,16 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.store.policy.ChangedSentence;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.PolicyUpdateService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -23,19 +22,19 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/policy/update")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PolicyUpdateResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class PolicyUpdateResource extends AbstractResource {
+  @Inject DraftService draftService;
+  @Inject PolicyUpdateService policyUpdateService;
 
   /** The offer with its differences, for those who may see drafts. */
   @GET
   @RateLimited(RateLimit.POLICY)
-  public UpdateResponse get(@PathParam("partnership") String partnership) {
-    TenantUser user = callers.caller(partnership).who();
-    if (!casework.drafts().maySeeDrafts(user)) {
+  public UpdateResponse get() {
+    TenantUser user = caller().who();
+    if (!draftService.maySeeDrafts(user)) {
       throw ProblemException.notFound();
     }
-    return new UpdateResponse(casework.policyUpdates().offer(user).map(OfferResponse::of));
+    return new UpdateResponse(policyUpdateService.offer(user).map(OfferResponse::of));
   }
 
   /** The offer, which is absent when the policy is up to date or has no bundled framework. */

@@ -14,13 +14,14 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.config.review.DraftComparison;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
@@ -30,7 +31,7 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/proposals")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ProposalsResource {
+public class ProposalsResource extends AbstractResource {
   private static final int MAX_DOCUMENT_LENGTH = 1024 * 1024;
 
   /** Body size limit: two documents, allowing two bytes per character for JSON escaping. */
@@ -38,11 +39,8 @@ public class ProposalsResource {
 
   private static final Map<String, Boolean> ANSWERS = Map.of("approve", true, "return", false);
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject VersionService versionService;
+  @Inject DryRunService dryRunService;
 
   /**
    * Submits externally maintained policy text for approval. A refused submission leaves no draft
@@ -62,18 +60,14 @@ public class ProposalsResource {
             json.flag("undoes"));
     json.validate();
     return PolicyVersionResponse.execute(
-        casework.versions(),
-        callers.tenantUser(partnership),
-        proposed,
-        new CommandOptionsParser(headers).idempotencyKeyOnly());
+        versionService, user(), proposed, new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
 
   /** Returns a version submitted for approval. */
   @GET
   @Path("{version}")
   public PolicyVersionResponse proposal(@PathParam("version") String version) {
-    return PolicyVersionResponse.of(
-        requireVersion(version), casework.versions(), callers.tenantUser(partnership));
+    return PolicyVersionResponse.of(requireVersion(version), versionService, user());
   }
 
   /** Returns what a version changes, for its approver. */
@@ -81,10 +75,9 @@ public class ProposalsResource {
   @Path("{version}/changes")
   @RateLimited(RateLimit.POLICY)
   public DraftReviewResponse changes(@PathParam("version") String version) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     VersionView view = requireVersion(version);
-    return casework
-        .versions()
+    return versionService
         .find(user, view.basedOn())
         .flatMap(VersionView::policy)
         .flatMap(
@@ -92,7 +85,7 @@ public class ProposalsResource {
         .map(
             comparison ->
                 DraftReviewResponse.of(
-                    comparison, casework.trials().preview(user, view), Optional.empty()))
+                    comparison, dryRunService.preview(user, view), Optional.empty()))
         .orElse(DraftReviewResponse.none());
   }
 
@@ -108,8 +101,8 @@ public class ProposalsResource {
     json.validate();
     int number = requireVersion(version).version();
     return PolicyVersionResponse.execute(
-        casework.versions(),
-        callers.tenantUser(partnership),
+        versionService,
+        user(),
         approve
             ? new PolicyVersionCommand.ApproveVersion(number, text)
             : new PolicyVersionCommand.ReturnVersion(number, text, reason),
@@ -117,7 +110,6 @@ public class ProposalsResource {
   }
 
   private VersionView requireVersion(String version) {
-    return PolicyVersionResponse.requireVersion(
-        casework.versions().all(callers.tenantUser(partnership)), version);
+    return PolicyVersionResponse.requireVersion(versionService.all(user()), version);
   }
 }

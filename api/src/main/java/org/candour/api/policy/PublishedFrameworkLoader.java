@@ -3,7 +3,7 @@ package org.candour.api.policy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.request.Caller;
 import org.candour.config.FrameworkReader;
 import org.candour.domain.framework.Framework;
@@ -11,11 +11,11 @@ import org.candour.domain.framework.Framework;
 /** Loads and parses published versions of a partnership's framework. */
 @RequestScoped
 public class PublishedFrameworkLoader {
-  @Inject Casework casework;
+  @Inject PartnershipService partnershipService;
 
   /** Returns the given version, or responds 404. */
   Framework load(Caller caller, String version) {
-    return casework.partnerships().frameworks(caller.who()).stream()
+    return partnershipService.frameworks(caller.who()).stream()
         .filter(f -> Integer.toString(f.version()).equals(version))
         .findFirst()
         .flatMap(f -> new FrameworkReader().read(f.text().array()).framework())

@@ -9,14 +9,15 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.ChangedSentence;
+import org.candour.application.policy.TemplateService;
 import org.candour.application.policy.TemplateView;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -29,19 +30,15 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/templates")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class TemplatesResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class TemplatesResource extends AbstractResource {
+  @Inject TemplateService templateService;
+  @Inject VersionService versionService;
 
   /** Lists the templates, starting with the one the policy was created from. */
   @GET
   public Templates list() {
-    Caller caller = callers.caller(partnership);
-    return new Templates(
-        casework.templates().all(caller.who()).stream().map(Template::of).toList());
+    Caller caller = caller();
+    return new Templates(templateService.all(caller.who()).stream().map(Template::of).toList());
   }
 
   /** Compares a version, by default the one in force, with a template. */
@@ -50,20 +47,19 @@ public class TemplatesResource {
   @RateLimited(RateLimit.POLICY)
   public TemplateCompared compare(
       @PathParam("template") String template, @QueryParam("version") @Nullable String version) {
-    Caller caller = callers.caller(partnership);
+    Caller caller = caller();
     TemplateView older =
-        casework.templates().find(caller.who(), template).orElseThrow(ProblemException::notFound);
+        templateService.find(caller.who(), template).orElseThrow(ProblemException::notFound);
     int number = version == null ? caller.framework().version() : QueryParams.version(version);
     VersionView newer =
-        casework
-            .versions()
+        versionService
             .find(caller.who(), number)
             .filter(versionView -> versionView.policy().isPresent())
             .orElseThrow(ProblemException::notFound);
     return new TemplateCompared(
         older.id(),
         newer.version(),
-        casework.versions().between(older.policy(), newer.policy().orElseThrow()));
+        versionService.between(older.policy(), newer.policy().orElseThrow()));
   }
 
   public record Templates(List<Template> templates) implements JsonResponse {}

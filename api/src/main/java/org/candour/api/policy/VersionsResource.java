@@ -14,16 +14,16 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.store.policy.ChangedSentence;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -33,12 +33,8 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/frameworks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class VersionsResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class VersionsResource extends AbstractResource {
+  @Inject VersionService versionService;
 
   /** Withdraws a version before it comes into force. */
   @POST
@@ -49,8 +45,8 @@ public class VersionsResource {
     String reason = json.narrative("reason");
     json.validate();
     return PolicyVersionResponse.execute(
-        casework.versions(),
-        callers.tenantUser(partnership),
+        versionService,
+        user(),
         new PolicyVersionCommand.WithdrawVersion(requireVersion(version).version(), reason),
         new CommandOptionsParser(headers).idempotencyKeyOnly());
   }
@@ -67,12 +63,11 @@ public class VersionsResource {
     return new Compared(
         newer.version(),
         older,
-        casework.versions().changes(callers.tenantUser(partnership), older, text.text()),
-        casework
-            .versions()
-            .find(callers.tenantUser(partnership), older)
+        versionService.changes(user(), older, text.text()),
+        versionService
+            .find(user(), older)
             .flatMap(VersionView::policy)
-            .map(was -> casework.versions().examplesChanged(was, text))
+            .map(was -> versionService.examplesChanged(was, text))
             .orElse(List.of()));
   }
 
@@ -82,7 +77,6 @@ public class VersionsResource {
       implements JsonResponse {}
 
   private VersionView requireVersion(String version) {
-    return PolicyVersionResponse.requireVersion(
-        casework.versions().all(callers.tenantUser(partnership)), version);
+    return PolicyVersionResponse.requireVersion(versionService.all(user()), version);
   }
 }

@@ -3,14 +3,19 @@ package org.candour.deploy.jobs;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
+import org.candour.application.cases.notes.NoteService;
 import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.meetings.RecurringDutyProjector;
+import org.candour.application.messaging.mail.MailService;
+import org.candour.application.records.audittrail.ErasureCleanup;
 import org.candour.domain.tenancy.PartnershipId;
 import org.eclipse.microprofile.config.Config;
 
@@ -30,14 +35,28 @@ public class HourlyMaintenanceJob implements Job {
   private final String node = UUID.randomUUID().toString();
   private final VisitSchedule schedule = new VisitSchedule();
   private final RecurringDutyProjector recurringDuties;
-  private final Casework casework;
+  private final ErasureCleanup erasureCleanup;
+  private final NoteService noteService;
+  private final MailService mailService;
+  private final PartnershipService partnershipService;
+  private final InstantSource clock;
   private final Duration sentRetention;
 
   @Inject
   public HourlyMaintenanceJob(
-      RecurringDutyProjector recurringDuties, Casework casework, Config config) {
+      RecurringDutyProjector recurringDuties,
+      ErasureCleanup erasureCleanup,
+      NoteService noteService,
+      MailService mailService,
+      PartnershipService partnershipService,
+      InstantSource clock,
+      Config config) {
     this.recurringDuties = recurringDuties;
-    this.casework = casework;
+    this.erasureCleanup = erasureCleanup;
+    this.noteService = noteService;
+    this.mailService = mailService;
+    this.partnershipService = partnershipService;
+    this.clock = clock;
     this.sentRetention = Duration.ofDays(config.getValue("candour.sent.kept", Long.class));
   }
 
@@ -53,7 +72,7 @@ public class HourlyMaintenanceJob implements Job {
 
   @Override
   public void run() {
-    Instant now = casework.now();
+    Instant now = Clocks.now(clock);
     schedule.visitDue(
         recurringDuties.acquirePartnerships(node, LEASE), now, activity -> maintain(activity, now));
   }
@@ -62,11 +81,11 @@ public class HourlyMaintenanceJob implements Job {
   private Instant maintain(PartnershipActivity activity, Instant now) {
     PartnershipId partnership = activity.partnership();
     try {
-      casework.erasureCleanup().run(partnership);
+      erasureCleanup.run(partnership);
       recurringDuties.rebuild(partnership);
-      casework.notes().purgeLeavers(partnership);
-      casework.mail().purge(partnership, sentRetention);
-      casework.partnerships().backfillCaseProjections(partnership);
+      noteService.purgeLeavers(partnership);
+      mailService.purge(partnership, sentRetention);
+      partnershipService.backfillCaseProjections(partnership);
       return activity.nextDay(now);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Hourly maintenance failed for " + partnership);

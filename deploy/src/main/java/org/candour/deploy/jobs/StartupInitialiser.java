@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Collectors;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.store.WriteConflictException;
 import org.candour.application.records.audittrail.RestoreRecovery;
@@ -38,7 +38,7 @@ public class StartupInitialiser {
   private final HourlyMaintenanceJob hourly;
   private final JobScheduler scheduler;
   private final Instance<Job> jobs;
-  private final Casework casework;
+  private final PartnershipService partnershipService;
   private final RestoreRecovery restore;
 
   @Inject
@@ -50,7 +50,7 @@ public class StartupInitialiser {
       HourlyMaintenanceJob hourly,
       JobScheduler scheduler,
       Instance<Job> jobs,
-      Casework casework,
+      PartnershipService partnershipService,
       RestoreRecovery restore) {
     this.config = config;
     this.provisioner = provisioner;
@@ -59,7 +59,7 @@ public class StartupInitialiser {
     this.hourly = hourly;
     this.scheduler = scheduler;
     this.jobs = jobs;
-    this.casework = casework;
+    this.partnershipService = partnershipService;
     this.restore = restore;
   }
 
@@ -86,7 +86,7 @@ public class StartupInitialiser {
    */
   private void backfillCaseAccess(PartnershipId partnership) {
     try {
-      int cases = casework.partnerships().backfillCaseProjections(partnership);
+      int cases = partnershipService.backfillCaseProjections(partnership);
       if (cases > 0) {
         LOG.info(
             () ->

@@ -3,10 +3,12 @@ package org.candour.deploy.jobs;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.VisitSchedule;
 import org.candour.domain.tenancy.PartnershipId;
@@ -20,11 +22,13 @@ public class SummaryJob implements Job {
   private static final Logger LOG = Logger.getLogger(SummaryJob.class.getName());
 
   private final VisitSchedule schedule = new VisitSchedule();
-  private final Casework casework;
+  private final PartnershipService partnershipService;
+  private final InstantSource clock;
 
   @Inject
-  public SummaryJob(Casework casework) {
-    this.casework = casework;
+  public SummaryJob(PartnershipService partnershipService, InstantSource clock) {
+    this.partnershipService = partnershipService;
+    this.clock = clock;
   }
 
   @Override
@@ -44,14 +48,14 @@ public class SummaryJob implements Job {
 
   @Override
   public void run() {
-    Instant now = casework.now();
-    schedule.visitDue(casework.partnerships().activity(), now, activity -> rebuild(activity, now));
+    Instant now = Clocks.now(clock);
+    schedule.visitDue(partnershipService.activity(), now, activity -> rebuild(activity, now));
   }
 
   private Instant rebuild(PartnershipActivity activity, Instant now) {
     PartnershipId partnership = activity.partnership();
     try {
-      casework.partnerships().backfillSummaries(partnership);
+      partnershipService.backfillSummaries(partnership);
       return activity.nextDay(now);
     } catch (RuntimeException e) {
       LOG.log(

@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import org.candour.application.Casework;
+import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.cdi.SingletonBean;
+import org.candour.application.common.request.Clocks;
 import org.candour.application.common.store.PartnershipActivity;
 import org.candour.application.common.store.VisitSchedule;
 import org.candour.application.messaging.mail.MailOutbox;
+import org.candour.application.messaging.mail.MailService;
+import org.candour.application.work.reminders.NoticeService;
 import org.candour.application.work.reminders.ReminderService;
 import org.candour.deploy.jobs.Job;
 import org.candour.domain.tenancy.PartnershipId;
@@ -36,16 +39,31 @@ public class MailJob implements Job {
 
   private final String node = UUID.randomUUID().toString();
   private final MailOutbox outbox;
-  private final Casework casework;
+  private final ReminderService reminderService;
+  private final NoticeService noticeService;
+  private final MailService mailService;
+  private final LearningService learningService;
+  private final InstantSource clock;
   private final Optional<SmtpServerConfig> server;
   private final SendRate rate;
   private final VisitSchedule reminders = new VisitSchedule();
   private Optional<Instant> lastReminderCheck = Optional.empty();
 
   @Inject
-  public MailJob(MailOutbox outbox, Casework casework, Config config) {
+  public MailJob(
+      MailOutbox outbox,
+      ReminderService reminderService,
+      NoticeService noticeService,
+      MailService mailService,
+      LearningService learningService,
+      InstantSource clock,
+      Config config) {
     this.outbox = outbox;
-    this.casework = casework;
+    this.reminderService = reminderService;
+    this.noticeService = noticeService;
+    this.mailService = mailService;
+    this.learningService = learningService;
+    this.clock = clock;
     this.server = SmtpServerConfig.of(config);
     this.rate =
         config
@@ -71,7 +89,7 @@ public class MailJob implements Job {
 
   @Override
   public void run() {
-    Instant now = casework.now();
+    Instant now = Clocks.now(clock);
     if (lastReminderCheck.filter(last -> now.isBefore(last.plus(REMINDER_INTERVAL))).isEmpty()) {
       checkReminders(now);
     }
@@ -86,15 +104,15 @@ public class MailJob implements Job {
       return; // without recording a check, so that a node that takes over reminds at once
     }
     lastReminderCheck.ifPresent(
-        last -> casework.reminders().partnershipsToRecheck(last, now).forEach(reminders::makeDue));
+        last -> reminderService.partnershipsToRecheck(last, now).forEach(reminders::makeDue));
     reminders.visitDue(all, now, activity -> remind(activity, now));
-    casework.notices().partnershipsWithDelivered().forEach(this::recordNotices);
+    noticeService.partnershipsWithDelivered().forEach(this::recordNotices);
     lastReminderCheck = Optional.of(now);
   }
 
   private void recordNotices(PartnershipId partnership) {
     try {
-      casework.notices().recordDelivered(partnership);
+      noticeService.recordDelivered(partnership);
     } catch (RuntimeException e) {
       LOG.log(Level.WARNING, e, () -> "Recording notices failed for " + partnership);
     }
@@ -103,9 +121,9 @@ public class MailJob implements Job {
   private Instant remind(PartnershipActivity activity, Instant now) {
     PartnershipId partnership = activity.partnership();
     try {
-      casework.reminders().enqueue(partnership);
-      casework.mail().updateInvitations(partnership);
-      casework.learning().sendDueSurveys(partnership);
+      reminderService.enqueue(partnership);
+      mailService.updateInvitations(partnership);
+      learningService.sendDueSurveys(partnership);
       // invitations follow appointments, which start and end at midnight
       return Collections.min(
           List.of(activity.nextDay(now), ReminderService.nextDue(activity, now)));

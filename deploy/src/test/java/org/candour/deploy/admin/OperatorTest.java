@@ -84,7 +84,7 @@ class OperatorTest {
         new InitialAppointmentService(store, cache, clock),
         new RecurringDutyProjector(store, cache, clock),
         OPERATORS,
-        new Casework(store, cache, clock),
+        new Casework(store, cache, clock).invitationAcceptance(),
         clock);
   }
 

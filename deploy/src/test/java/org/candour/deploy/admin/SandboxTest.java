@@ -93,10 +93,15 @@ class SandboxTest {
   private static SandboxService sandboxing() {
     InstantSource clock = InstantSource.fixed(NOW);
     ReferenceDataCache cache = new ReferenceDataCache(InstallationFixture.TEXTS);
+    Casework services = new Casework(own.store(), cache, clock);
     return new SandboxService(
         own.store(),
         InstallationFixture.TEXTS,
-        new Casework(own.store(), cache, clock),
+        services.partnerships(),
+        services.drafts(),
+        services.erasureCleanup(),
+        services.people(),
+        services.lists(),
         new InitialAppointmentService(own.store(), cache, clock),
         new RecurringDutyProjector(own.store(), cache, clock),
         clock);

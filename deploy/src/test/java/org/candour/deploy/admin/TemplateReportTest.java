@@ -144,7 +144,7 @@ class TemplateReportTest {
             new InitialAppointmentService(installation.store(), cache, clock),
             new RecurringDutyProjector(installation.store(), cache, clock),
             operators,
-            casework,
+            casework.invitationAcceptance(),
             clock)
         .join(link.partnership().value(), link.secret().value(), manager, AccountProfile.UNKNOWN);
     return new TenantUser(link.partnership(), manager);

@@ -57,7 +57,14 @@ class CaseMigrationBenchmark {
       }
       ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
       Casework casework = new Casework(ground.store(), cache, CLOCK);
-      BackgroundWork behind = new BackgroundWork(casework, ground.store(), cache, TEXTS, CLOCK);
+      BackgroundWork behind =
+          new BackgroundWork(
+              casework.backgroundWorkTrigger(),
+              casework.moves(),
+              ground.store(),
+              cache,
+              TEXTS,
+              CLOCK);
       for (String partnership :
           List.of(
               StoreBenchmarkFixture.SMALL,

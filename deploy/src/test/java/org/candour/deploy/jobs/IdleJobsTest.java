@@ -140,12 +140,26 @@ class IdleJobsTest {
     RestoreRecovery restore = new RestoreRecovery(store, signer, heads(), cache, clock);
     for (Job job :
         List.of(
-            new HourlyMaintenanceJob(duties, casework, config),
-            new SummaryJob(casework),
+            new HourlyMaintenanceJob(
+                duties,
+                casework.erasureCleanup(),
+                casework.notes(),
+                casework.mail(),
+                casework.partnerships(),
+                clock,
+                config),
+            new SummaryJob(casework.partnerships(), clock),
             new DeadlineRecalculationJob(
                 new DeadlineRecalculator(store, cache, clock), duties, clock),
             new TreeHeadSigningJob(store, signer, restore, clock, config),
-            new MailJob(new MailOutbox(store, cache, clock), casework, config),
+            new MailJob(
+                new MailOutbox(store, cache, clock),
+                casework.reminders(),
+                casework.notices(),
+                casework.mail(),
+                casework.learning(),
+                clock,
+                config),
             new WebhookJob(
                 new WebhookOutbox(store, cache, clock, new PartnershipKeys(secret)),
                 new SsrfGuard(Set.of()),
@@ -156,7 +170,13 @@ class IdleJobsTest {
     }
     // these two look at all partnerships only in some runs, so that part is called directly
     BackgroundWork work =
-        new BackgroundWork(casework, store, cache, InstallationFixture.TEXTS, clock);
+        new BackgroundWork(
+            casework.backgroundWorkTrigger(),
+            casework.moves(),
+            store,
+            cache,
+            InstallationFixture.TEXTS,
+            clock);
     JOBS.put("BackgroundWorkJob", () -> assertThat(work.partnershipsWithWork()).isEmpty());
     PackPdfGenerator packs =
         new PackPdfGenerator(store, cache, clock, storage, new PackWorkTrigger());

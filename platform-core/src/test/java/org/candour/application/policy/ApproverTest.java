@@ -173,7 +173,14 @@ class ApproverTest {
 
     String tried = DryRunService.version(sent.version());
     assertTrue(casework.trials().begin(mo, tried, ByteString.utf8(SECOND)).isPresent());
-    BackgroundWork behind = new BackgroundWork(casework, db.store(), cache, TEXTS, () -> NOW);
+    BackgroundWork behind =
+        new BackgroundWork(
+            casework.backgroundWorkTrigger(),
+            casework.moves(),
+            db.store(),
+            cache,
+            TEXTS,
+            () -> NOW);
     while (behind.runNextBatch(db.here(), "node")) {
       // until no work remains
     }

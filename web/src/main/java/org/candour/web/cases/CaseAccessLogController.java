@@ -7,40 +7,28 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
+import org.candour.application.records.audittrail.AuditTrailService;
+import org.candour.web.common.AbstractController;
 
 /** Shows a case's access log to the business unit and the scrutineer. */
 @Path("p/{partnership}/cases/{reference}/readings")
 @Controller
 @RequestScoped
-public class CaseAccessLogController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class CaseAccessLogController extends AbstractController {
+  @Inject AuditTrailService auditTrailService;
 
   @GET
-  public Response show(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @QueryParam("page") @DefaultValue("1") int page,
-      @Context SecurityContext security) {
+  public Response show(@QueryParam("page") @DefaultValue("1") int page) {
     ListRows.Page<ListRows.AccessLogRow> rows =
-        casework
-            .auditTrail()
-            .accessLog(
-                PageCallerResolver.tenantUser(partnership, security), reference, Math.max(1, page))
+        auditTrailService
+            .accessLog(user(), reference, Math.max(1, page))
             .orElseThrow(NotFoundException::new);
-    CaseView view = callers.openCase(partnership, reference, ReadKind.READINGS, security);
+    CaseView view = openCase(ReadKind.READINGS);
     return pages.show(
         "cases/readings.vm",
         CaseHeader.subpage(view, view.title() + ": access log"),

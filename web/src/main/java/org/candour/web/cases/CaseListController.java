@@ -9,60 +9,48 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.work.search.SearchResults;
 import org.candour.application.work.worklist.CaseListFilter;
 import org.candour.application.work.worklist.ListService;
 import org.candour.http.Heavy;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
-import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and searches cases. */
 @Path("p/{partnership}/cases")
 @Controller
 @RequestScoped
-public class CaseListController {
+public class CaseListController extends AbstractController {
   private static final int MAX_TEXT_LENGTH = 80;
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+  @Inject ListService listService;
   @Inject PageClock clock;
 
   @GET
   public Response list(
-      @PathParam("partnership") String partnership,
       @QueryParam("text") @DefaultValue("") String text,
       @QueryParam("status") @DefaultValue("") String status,
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("stage") @DefaultValue("") String stage,
       @QueryParam("outcome") @DefaultValue("") String outcome,
       @QueryParam("page") @DefaultValue("1") int page,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
+      @QueryParam("done") @Nullable String done) {
     CaseListFilter filter =
         text.isBlank() ? CaseListFilters.parse(status, type, stage, outcome) : CaseListFilter.NONE;
     if (text.isBlank() && filter.isEmpty()) {
       ListService.CaseListView list =
-          casework
-              .lists()
-              .browse(PageCallerResolver.tenantUser(partnership, security), Math.max(1, page))
-              .orElseThrow(NotFoundException::new);
+          listService.browse(user(), Math.max(1, page)).orElseThrow(NotFoundException::new);
       return render(list.caller(), SearchResults.listing(list.cases()), "", filter, done);
     }
-    return show(callers.requireCaller(partnership, security), text, filter, page, done);
+    return show(caller(), text, filter, page, done);
   }
 
   /** Searches by POST, because the text may be a name and URLs are stored by browsers and logs. */
@@ -70,12 +58,9 @@ public class CaseListController {
   @HasPreview
   @Heavy
   public Response find(
-      @PathParam("partnership") String partnership,
       @FormParam("text") @DefaultValue("") String text,
-      @FormParam("page") @DefaultValue("1") int page,
-      @Context SecurityContext security) {
-    return show(
-        callers.requireCaller(partnership, security), text, CaseListFilter.NONE, page, null);
+      @FormParam("page") @DefaultValue("1") int page) {
+    return show(caller(), text, CaseListFilter.NONE, page, null);
   }
 
   private Response show(
@@ -83,9 +68,8 @@ public class CaseListController {
     String wanted = text.strip().substring(0, Math.min(MAX_TEXT_LENGTH, text.strip().length()));
     SearchResults results =
         filter.isEmpty()
-            ? casework.lists().search(caller.who(), wanted, Math.max(1, page))
-            : SearchResults.listing(
-                casework.lists().cases(caller.who(), filter, Math.max(1, page)));
+            ? listService.search(caller.who(), wanted, Math.max(1, page))
+            : SearchResults.listing(listService.cases(caller.who(), filter, Math.max(1, page)));
     return render(caller, results, wanted, filter, done);
   }
 

@@ -7,40 +7,28 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.PaperView;
 import org.candour.application.common.request.Caller;
 import org.candour.http.Heavy;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 
 /** Shows a review's paper, compiled from the answers given. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/papers/{paper}")
 @Controller
 @RequestScoped
-public class PaperController {
+public class PaperController extends AbstractController {
   private static final int FORBIDDEN = Response.Status.FORBIDDEN.getStatusCode();
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+  @Inject CaseService caseService;
 
   @GET
   @Heavy
-  public Response show(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @PathParam("review") String review,
-      @PathParam("paper") String paper,
-      @Context SecurityContext security) {
+  public Response show(@PathParam("review") String review, @PathParam("paper") String paper) {
     PaperView view =
-        casework
-            .cases()
-            .paper(PageCallerResolver.tenantUser(partnership, security), reference, review, paper)
-            .orElseThrow(NotFoundException::new);
+        caseService.paper(user(), reference, review, paper).orElseThrow(NotFoundException::new);
     Caller caller = view.view().caller();
     if (view.paper().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view.view(), null);

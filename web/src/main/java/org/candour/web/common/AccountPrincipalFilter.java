@@ -8,20 +8,22 @@ import jakarta.ws.rs.container.ContainerRequestFilter;
 import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.ext.Provider;
 import java.security.Principal;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
+import org.candour.domain.tenancy.PersonId;
 
 /** Gives a signed-in request an {@link AccountPrincipal}, before a sandbox may replace it. */
 @Provider
 @Priority(Priorities.AUTHORIZATION - 1)
 public class AccountPrincipalFilter implements ContainerRequestFilter {
-  @Inject Casework casework;
+  @Inject PartnershipService partnershipService;
 
   @Override
   public void filter(ContainerRequestContext request) {
     SecurityContext security = request.getSecurityContext();
     if (security.getUserPrincipal() != null) {
       Principal account =
-          new AccountPrincipal(PageCallerResolver.person(security), casework.partnerships());
+          new AccountPrincipal(
+              new PersonId(security.getUserPrincipal().getName()), partnershipService);
       request.setSecurityContext(new ReplacedSecurityContext(account, security));
     }
   }

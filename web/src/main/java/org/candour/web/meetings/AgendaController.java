@@ -8,10 +8,8 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
@@ -20,12 +18,14 @@ import org.candour.application.common.command.NewMeetingCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -37,16 +37,10 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/plan-meeting")
 @Controller
 @RequestScoped
-public class AgendaController {
+public class AgendaController extends AbstractController {
+  @Inject MeetingService meetingService;
+  @Inject ListService listService;
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("review")
   String review = "";
@@ -55,14 +49,14 @@ public class AgendaController {
   String step = "";
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return show(200, open(security), FormData.empty(), List.of());
+  public Response form() {
+    return show(200, openCase(), FormData.empty(), List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response plan(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    CaseView view = open(security);
+  public Response plan(MultivaluedMap<String, String> form) {
+    CaseView view = openCase();
     Caller caller = view.caller();
     FormData formData = new FormData(form);
     AgendaForm agendaForm = requireForm(view, formData);
@@ -83,7 +77,7 @@ public class AgendaController {
                   meetingView.caller(), agendaForm.body(), meetingView.status().meeting()),
               agendaForm.isNewMeeting() ? FlashMessage.BOOKED : FlashMessage.LISTED);
         },
-        (status, reasons) -> showRefusal(status, security, formData, reasons));
+        (status, reasons) -> showRefusal(status, formData, reasons));
   }
 
   /**
@@ -92,20 +86,16 @@ public class AgendaController {
    */
   private Outcome<MeetingView> addItem(TenantUser user, AgendaForm form, CommandOptions options) {
     return form.isNewMeeting()
-        ? casework
-            .meetings()
-            .call(
-                user,
-                new NewMeetingCommand.CallMeeting(form.body(), form.startsAt(), form.mode()),
-                form.item(),
-                options)
-        : casework.meetings().execute(user, form.body(), form.meeting(), form.item(), options);
+        ? meetingService.call(
+            user,
+            new NewMeetingCommand.CallMeeting(form.body(), form.startsAt(), form.mode()),
+            form.item(),
+            options)
+        : meetingService.execute(user, form.body(), form.meeting(), form.item(), options);
   }
 
-  private Response showRefusal(
-      int status, SecurityContext security, FormData formData, List<Reason> reasons) {
-    return show(
-        status, open(security), formData, reasons.stream().map(AgendaForm::errors).toList());
+  private Response showRefusal(int status, FormData formData, List<Reason> reasons) {
+    return show(status, openCase(), formData, reasons.stream().map(AgendaForm::errors).toList());
   }
 
   private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
@@ -118,21 +108,11 @@ public class AgendaController {
 
   private AgendaForm requireForm(CaseView view, FormData formData) {
     return AgendaForm.of(
-            view,
-            view.caller(),
-            review,
-            step,
-            casework.lists().meetings(view.caller().who()),
-            formData)
+            view, view.caller(), review, step, listService.meetings(view.caller().who()), formData)
         .map(
             form ->
                 form.withDateNotes(
-                    days ->
-                        casework.meetings().dateWarnings(view.caller().who(), form.item(), days)))
+                    days -> meetingService.dateWarnings(view.caller().who(), form.item(), days)))
         .orElseThrow(NotFoundException::new);
-  }
-
-  private CaseView open(SecurityContext security) {
-    return callers.openCase(partnership, reference, security);
   }
 }

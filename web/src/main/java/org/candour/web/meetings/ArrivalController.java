@@ -8,19 +8,17 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
-import org.candour.application.Casework;
 import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
@@ -32,13 +30,8 @@ import org.candour.web.common.form.OutcomePage;
 @Path("p/{partnership}/meetings/{body}/{meeting}/arrivals/{place: \\d{1,9}}/withdraw")
 @Controller
 @RequestScoped
-public class ArrivalController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class ArrivalController extends AbstractController {
+  @Inject MeetingService meetingService;
 
   @PathParam("body")
   String body = "";
@@ -50,35 +43,29 @@ public class ArrivalController {
   long place;
 
   @GET
-  public Response check(@Context SecurityContext security) {
-    return show(200, open(security), List.of());
+  public Response check() {
+    return show(200, open(), List.of());
   }
 
   @POST
-  public Response withdraw(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response withdraw(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
     List<FieldError> wrong = CommandOptionFields.validate(formData);
     if (!wrong.isEmpty()) {
-      return show(422, open(security), wrong);
+      return show(422, open(), wrong);
     }
     if (!CommandOptionFields.hasVersionTag(formData)) {
-      return show(428, open(security), List.of(CommandOptionFields.missingVersionError()));
+      return show(428, open(), List.of(CommandOptionFields.missingVersionError()));
     }
     MeetingCommand command = new AttendanceCommand.CorrectAttendance(place);
     return OutcomePage.of(
-        casework
-            .meetings()
-            .execute(
-                PageCallerResolver.tenantUser(partnership, security),
-                body,
-                meeting,
-                command,
-                CommandOptionFields.options(formData)),
+        meetingService.execute(
+            user(), body, meeting, command, CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 MeetingPage.address(view.caller(), body, meeting), FlashMessage.WITHDRAWN),
         (status, reasons) ->
-            show(status, open(security), reasons.stream().map(r -> FieldError.of(r, "")).toList()));
+            show(status, open(), reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
 
   private Response show(int status, MeetingView view, List<FieldError> wrong) {
@@ -102,7 +89,7 @@ public class ArrivalController {
             ErrorSummary.of(wrong)));
   }
 
-  private MeetingView open(SecurityContext security) {
-    return callers.openMeeting(partnership, body, meeting, security);
+  private MeetingView open() {
+    return openMeeting(body, meeting);
   }
 }

@@ -5,34 +5,26 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 
 /** The Meetings tab of a case. */
 @Path("p/{partnership}/cases/{reference}/meetings")
 @Controller
 @RequestScoped
-public class CaseMeetingsController {
+public class CaseMeetingsController extends AbstractController {
   @Inject PackService packs;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
 
   @GET
-  public Response show(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response show() {
+    CaseView view = openCase();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(

@@ -11,7 +11,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
@@ -24,16 +23,19 @@ import org.candour.application.common.command.AttendanceCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MeetingCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackStatus;
 import org.candour.application.meetings.packs.PackTarget;
+import org.candour.application.messaging.mail.MailService;
 import org.candour.application.messaging.mail.MailView;
 import org.candour.domain.rule.Sentence;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
@@ -48,16 +50,14 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/meetings/{body}/{meeting}")
 @Controller
 @RequestScoped
-public class MeetingController {
+public class MeetingController extends AbstractController {
+  @Inject MeetingService meetingService;
+  @Inject BusinessService businessService;
+  @Inject MailService mailService;
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
   @Inject PageClock clock;
   @Inject PackService packs;
   @Inject EmailAvailability email;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @PathParam("body")
   String body = "";
@@ -66,9 +66,8 @@ public class MeetingController {
   String meeting = "";
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    MeetingView view = open(security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    MeetingView view = open();
     Caller caller = view.caller();
     return pages.show(
         "meetings/meeting.vm",
@@ -82,8 +81,8 @@ public class MeetingController {
    */
   @GET
   @Path("{form: attendance|chair|interest|invite|end-invitation|coming|link}")
-  public Response form(@Context UriInfo asked, @Context SecurityContext security) {
-    Caller caller = open(security).caller();
+  public Response form(@Context UriInfo asked) {
+    Caller caller = open().caller();
     return Response.seeOther(
             UriBuilder.fromPath(url(caller))
                 .replaceQuery(asked.getRequestUri().getRawQuery())
@@ -97,46 +96,45 @@ public class MeetingController {
    */
   @POST
   @Path("attendance")
-  public Response attendance(
-      MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    MeetingView view = open(security);
+  public Response attendance(MultivaluedMap<String, String> form) {
+    MeetingView view = open();
     Caller caller = view.caller();
     FormData formData = new FormData(form);
     AttendanceForm attendance = new AttendanceForm(view, formData);
     CommandOptions options = attendance.terms();
     List<FieldError> wrong = new ArrayList<>(attendance.validate());
     if (!wrong.isEmpty()) {
-      return showErrors(422, security, formData, wrong);
+      return showErrors(422, formData, wrong);
     }
     for (AttendanceForm.Change change : attendance.changes()) {
       OutcomePage.refusalReasons(
-              casework.meetings().execute(caller.who(), body, meeting, change.command(), options))
+              meetingService.execute(caller.who(), body, meeting, change.command(), options))
           .forEach(r -> wrong.add(FieldError.of(r, change.control())));
     }
     return wrong.isEmpty()
         ? PageResponses.redirectTo(url(caller), FlashMessage.ATTENDANCE)
-        : showErrors(422, security, formData, wrong);
+        : showErrors(422, formData, wrong);
   }
 
   /** Records that an attendee takes the chair. */
   @POST
   @Path("chair")
-  public Response chair(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+  public Response chair(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
     Optional<PersonId> person = formData.person(ChairPanel.FIELD);
     if (person.isEmpty()) {
       return showErrors(
-          422, security, formData, List.of(FieldError.input(ChairPanel.FIELD, "Select the chair")));
+          422, formData, List.of(FieldError.input(ChairPanel.FIELD, "Select the chair")));
     }
-    MeetingView view = open(security);
+    MeetingView view = open();
     MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
     CommandOptions options = new AttendanceForm(view, formData).terms();
-    return record(security, formData, command, options, FlashMessage.CHAIR, ChairPanel.FIELD);
+    return record(formData, command, options, FlashMessage.CHAIR, ChairPanel.FIELD);
   }
 
   @POST
   @Path("interest")
-  public Response interest(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+  public Response interest(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
     String item = formData.text("item");
     String control = "person-" + item;
@@ -144,149 +142,114 @@ public class MeetingController {
     if (person.isEmpty()) {
       return showErrors(
           422,
-          security,
           formData,
           List.of(FieldError.input(control, "Select the person who has an interest")));
     }
     MeetingCommand command = new AgendaCommand.DeclareInterest(item, person.get());
-    return record(
-        security, formData, command, CommandOptions.now(), FlashMessage.INTEREST, control);
+    return record(formData, command, CommandOptions.now(), FlashMessage.INTEREST, control);
   }
 
   /** Records an expected attendee's reply to the invitation. */
   @POST
   @Path("coming")
-  public Response coming(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+  public Response coming(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
     List<FieldError> wrong = RsvpPanel.validate(formData);
     return wrong.isEmpty()
         ? record(
-            security,
             formData,
             RsvpPanel.replyCommand(formData),
             CommandOptions.now(),
             FlashMessage.INVITATION_ANSWERED,
             RsvpPanel.COMES)
-        : showErrors(422, security, formData, wrong);
+        : showErrors(422, formData, wrong);
   }
 
   /** Sets the venue, length and joining link. */
   @POST
   @Path("link")
-  public Response link(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+  public Response link(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
     List<FieldError> wrong = MeetingDetailsFields.validate(formData);
     if (!wrong.isEmpty()) {
-      return showErrors(422, security, formData, wrong);
+      return showErrors(422, formData, wrong);
     }
     MeetingCommand command =
-        MeetingDetailsFields.command(MeetingDetailsFields.read(formData, open(security).details()));
+        MeetingDetailsFields.command(MeetingDetailsFields.read(formData, open().details()));
     return record(
-        security,
-        formData,
-        command,
-        CommandOptions.now(),
-        FlashMessage.LINKED,
-        MeetingDetailsFields.LINK);
+        formData, command, CommandOptions.now(), FlashMessage.LINKED, MeetingDetailsFields.LINK);
   }
 
   /** Invites a person to one item. */
   @POST
   @Path("invite")
-  public Response invite(MultivaluedMap<String, String> form, @Context SecurityContext security) {
+  public Response invite(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
     return changeInvitation(
-        formData, security, person -> new AgendaCommand.Invite(formData.text("item"), person));
+        formData, person -> new AgendaCommand.Invite(formData.text("item"), person));
   }
 
   /** Ends a person's invitation to an item. */
   @POST
   @Path("end-invitation")
-  public Response endInvitation(
-      MultivaluedMap<String, String> form, @Context SecurityContext security) {
+  public Response endInvitation(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
     return changeInvitation(
-        formData,
-        security,
-        person -> new AgendaCommand.EndInvitation(formData.text("item"), person));
+        formData, person -> new AgendaCommand.EndInvitation(formData.text("item"), person));
   }
 
-  private Response changeInvitation(
-      FormData formData, SecurityContext security, Function<PersonId, MeetingCommand> command) {
+  private Response changeInvitation(FormData formData, Function<PersonId, MeetingCommand> command) {
     String control = "guest-" + formData.text("item");
     Optional<PersonId> person = formData.person("person");
     if (person.isEmpty()) {
       return showErrors(
-          422, security, formData, List.of(FieldError.input(control, "Select a person to invite")));
+          422, formData, List.of(FieldError.input(control, "Select a person to invite")));
     }
     return record(
-        security,
-        formData,
-        command.apply(person.get()),
-        CommandOptions.now(),
-        FlashMessage.INVITED,
-        control);
+        formData, command.apply(person.get()), CommandOptions.now(), FlashMessage.INVITED, control);
   }
 
   /** Executes the command, showing any refusal at the given control. */
   private Response record(
-      SecurityContext security,
       FormData formData,
       MeetingCommand command,
       CommandOptions options,
       FlashMessage message,
       String control) {
     return OutcomePage.of(
-        casework
-            .meetings()
-            .execute(
-                PageCallerResolver.tenantUser(partnership, security),
-                body,
-                meeting,
-                command,
-                options),
+        meetingService.execute(user(), body, meeting, command, options),
         after -> PageResponses.redirectTo(url(after.caller()), message),
         (status, reasons) ->
             showErrors(
-                status,
-                security,
-                formData,
-                reasons.stream().map(r -> FieldError.of(r, control)).toList()));
+                status, formData, reasons.stream().map(r -> FieldError.of(r, control)).toList()));
   }
 
   /** Shows the form that reschedules or cancels the meeting. */
   @GET
   @Path("{change: move|call-off}")
-  public Response showChangeForm(
-      @PathParam("change") String change, @Context SecurityContext security) {
-    return showChangeForm(
-        200, MeetingChangeForm.Kind.of(change), security, FormData.empty(), List.of());
+  public Response showChangeForm(@PathParam("change") String change) {
+    return showChangeForm(200, MeetingChangeForm.Kind.of(change), FormData.empty(), List.of());
   }
 
   /** Reschedules or cancels the meeting. Warnings about a new date are shown first. */
   @POST
   @Path("{change: move|call-off}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response change(
-      @PathParam("change") String change,
-      MultivaluedMap<String, String> form,
-      @Context SecurityContext security) {
+  public Response change(@PathParam("change") String change, MultivaluedMap<String, String> form) {
     MeetingChangeForm.Kind kind = MeetingChangeForm.Kind.of(change);
     FormData formData = new FormData(form);
-    MeetingChangeForm meetingChangeForm = new MeetingChangeForm(kind, open(security), formData);
+    MeetingChangeForm meetingChangeForm = new MeetingChangeForm(kind, open(), formData);
     List<FieldError> wrong = meetingChangeForm.validate();
     if (!wrong.isEmpty() || meetingChangeForm.needsConfirmation(casework)) {
-      return showChangeForm(wrong.isEmpty() ? 200 : 422, kind, security, formData, wrong);
+      return showChangeForm(wrong.isEmpty() ? 200 : 422, kind, formData, wrong);
     }
     return OutcomePage.of(
-        casework
-            .meetings()
-            .execute(
-                PageCallerResolver.tenantUser(partnership, security),
-                body,
-                meeting,
-                meetingChangeForm.command(),
-                CommandOptionFields.options(formData)),
+        meetingService.execute(
+            user(),
+            body,
+            meeting,
+            meetingChangeForm.command(),
+            CommandOptionFields.options(formData)),
         after ->
             PageResponses.redirectTo(
                 url(after.caller()),
@@ -295,20 +258,12 @@ public class MeetingController {
                     : FlashMessage.CANCELLED),
         (status, reasons) ->
             showChangeForm(
-                status,
-                kind,
-                security,
-                formData,
-                reasons.stream().map(kind::toFieldError).toList()));
+                status, kind, formData, reasons.stream().map(kind::toFieldError).toList()));
   }
 
   private Response showChangeForm(
-      int status,
-      MeetingChangeForm.Kind kind,
-      SecurityContext security,
-      FormData formData,
-      List<FieldError> wrong) {
-    MeetingView view = open(security);
+      int status, MeetingChangeForm.Kind kind, FormData formData, List<FieldError> wrong) {
+    MeetingView view = open();
     return pages.show(
         status,
         "meetings/change.vm",
@@ -316,9 +271,8 @@ public class MeetingController {
         new MeetingChangeForm(kind, view, formData).page(wrong, casework));
   }
 
-  private Response showErrors(
-      int status, SecurityContext security, FormData formData, List<FieldError> wrong) {
-    MeetingView view = open(security);
+  private Response showErrors(int status, FormData formData, List<FieldError> wrong) {
+    MeetingView view = open();
     Caller caller = view.caller();
     return pages.show(
         status,
@@ -330,10 +284,7 @@ public class MeetingController {
   private MeetingPage page(MeetingView view, FormData formData, List<FieldError> wrong) {
     PackStatus pack = packs.status(view.caller().who(), new PackTarget.OfMeeting(body, meeting));
     return new MeetingPageFactory(
-            view,
-            casework.business().view(view.caller().who(), body, meeting),
-            view.caller(),
-            formData)
+            view, businessService.view(view.caller().who(), body, meeting), view.caller(), formData)
         .page(wrong, clock.instant(), pack, emailWarning(view));
   }
 
@@ -345,7 +296,7 @@ public class MeetingController {
       return "Email is not set up here. Tell members yourself about this meeting and any changes.";
     }
     List<String> names =
-        casework.mail().view(view.caller().who()).stream()
+        mailService.view(view.caller().who()).stream()
             .flatMap(mail -> mail.unreached().stream())
             .filter(
                 person ->
@@ -364,7 +315,7 @@ public class MeetingController {
     return MeetingPage.address(caller, body, meeting);
   }
 
-  private MeetingView open(SecurityContext security) {
-    return callers.openMeeting(partnership, body, meeting, security);
+  private MeetingView open() {
+    return openMeeting(body, meeting);
   }
 }

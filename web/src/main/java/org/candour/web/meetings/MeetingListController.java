@@ -7,20 +7,19 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingService;
+import org.candour.application.work.worklist.ListService;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -32,43 +31,36 @@ import org.candour.web.common.form.OutcomePage;
 @Path("p/{partnership}/meetings")
 @Controller
 @RequestScoped
-public class MeetingListController {
+public class MeetingListController extends AbstractController {
+  @Inject ListService listService;
+  @Inject MeetingService meetingService;
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
   @Inject PageClock clock;
 
   @GET
-  public Response list(
-      @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list() {
+    Caller caller = caller();
     return pages.show(
         "meetings/meetings.vm",
         Page.of(caller, MenuSection.MEETINGS, "Meetings"),
         MeetingListPage.of(
-            casework.lists().meetings(caller.who()),
+            listService.meetings(caller.who()),
             caller,
             clock.instant(),
-            !casework.meetings().bookableBodies(caller.who()).isEmpty()));
+            !meetingService.bookableBodies(caller.who()).isEmpty()));
   }
 
   @GET
   @Path("call")
-  public Response form(
-      @PathParam("partnership") String partnership,
-      @QueryParam("body") @DefaultValue("") String body,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@QueryParam("body") @DefaultValue("") String body) {
+    Caller caller = caller();
     return show(200, caller, ScheduleMeetingForm.prefilled(body), List.of());
   }
 
   @POST
   @Path("call")
-  public Response call(
-      @PathParam("partnership") String partnership,
-      MultivaluedMap<String, String> form,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response call(MultivaluedMap<String, String> form) {
+    Caller caller = caller();
     FormData formData = new FormData(form);
     ScheduleMeetingForm scheduleMeetingForm = new ScheduleMeetingForm(formData, caller);
     if (!scheduleMeetingForm.errors().isEmpty()) {
@@ -78,14 +70,12 @@ public class MeetingListController {
       return show(200, caller, formData, List.of());
     }
     return OutcomePage.of(
-        casework
-            .meetings()
-            .call(
-                caller.who(),
-                scheduleMeetingForm.body(),
-                scheduleMeetingForm.startsAt(),
-                scheduleMeetingForm.mode(),
-                scheduleMeetingForm.terms()),
+        meetingService.call(
+            caller.who(),
+            scheduleMeetingForm.body(),
+            scheduleMeetingForm.startsAt(),
+            scheduleMeetingForm.mode(),
+            scheduleMeetingForm.terms()),
         meeting -> {
           String id = meeting.status().meeting();
           MeetingDetailsFields.saveForNewMeeting(casework, meeting, formData);
@@ -109,7 +99,6 @@ public class MeetingListController {
         Page.of(caller, MenuSection.MEETINGS, "Book a meeting")
             .withBreadcrumbs(Link.to("Meetings", list))
             .failing(!wrong.isEmpty()),
-        form.page(
-            wrong, form.proposed(casework), casework.meetings().bookableBodies(caller.who())));
+        form.page(wrong, form.proposed(casework), meetingService.bookableBodies(caller.who())));
   }
 }

@@ -6,21 +6,19 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -34,22 +32,17 @@ import org.eclipse.microprofile.config.Config;
  * preview.
  */
 @Controller
-public abstract class AbstractAppointmentController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public abstract class AbstractAppointmentController extends AbstractController {
+  @Inject PeopleService peopleService;
   @Inject Config config;
 
   @Context
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest request;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response form(@Context UriInfo here, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@Context UriInfo here) {
+    Caller caller = caller();
     return show(
         200, "form", caller, form(caller, new FormData(here.getQueryParameters())), List.of());
   }
@@ -57,8 +50,8 @@ public abstract class AbstractAppointmentController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     AppointmentForm form = form(caller, formData);
     if (formData.is("stage", "find")) {
@@ -84,7 +77,7 @@ public abstract class AbstractAppointmentController {
   private Response appoint(Caller caller, AppointmentForm form) {
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return OutcomePage.of(
-        casework.people().execute(caller.who(), form.command(handsOver), form.terms()),
+        peopleService.execute(caller.who(), form.command(handsOver), form.terms()),
         view -> done(view, form, caller),
         (status, reasons) ->
             show(
@@ -116,8 +109,7 @@ public abstract class AbstractAppointmentController {
 
   private AppointmentForm form(Caller caller, FormData formData) {
     PeopleView view =
-        casework
-            .people()
+        peopleService
             .view(caller.who(), Optional.empty())
             .filter(PeopleView::manages)
             .orElseThrow(NotFoundException::new);

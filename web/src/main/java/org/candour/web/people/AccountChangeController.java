@@ -8,24 +8,21 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.Casework;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.engine.people.InvitedPerson;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -37,42 +34,32 @@ import org.eclipse.microprofile.config.Config;
 @Path("p/{partnership}/people/account")
 @Controller
 @RequestScoped
-public class AccountChangeController {
+public class AccountChangeController extends AbstractController {
   private static final String ADDRESS = "address";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+  @Inject PeopleService peopleService;
   @Inject Config config;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response form(@Context UriInfo here, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@Context UriInfo here) {
+    Caller caller = caller();
     PeopleView view = view(caller);
     PersonId person = person(view, new FormData(here.getQueryParameters()));
     return show(200, caller, view, person, view.roster().address(person).orElse(""), List.of());
   }
 
   @POST
-  public Response send(
-      MultivaluedMap<String, String> sent,
-      @Context HttpServletRequest request,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent, @Context HttpServletRequest request) {
+    Caller caller = caller();
     FormData form = new FormData(sent);
     PeopleView view = view(caller);
     PersonId person = person(view, form);
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return OutcomePage.of(
-        casework
-            .people()
-            .execute(
-                caller.who(),
-                new InvitationCommand.ChangeAccount(person, form.text(ADDRESS), handsOver),
-                CommandOptionFields.options(form)),
+        peopleService.execute(
+            caller.who(),
+            new InvitationCommand.ChangeAccount(person, form.text(ADDRESS), handsOver),
+            CommandOptionFields.options(form)),
         after -> PendingInvitationController.invitationResponse(after, caller, pages, request),
         (status, reasons) ->
             show(
@@ -110,8 +97,7 @@ public class AccountChangeController {
   }
 
   private PeopleView view(Caller caller) {
-    return casework
-        .people()
+    return peopleService
         .view(caller.who(), Optional.empty())
         .filter(view -> caller.inBusinessUnit())
         .orElseThrow(NotFoundException::new);

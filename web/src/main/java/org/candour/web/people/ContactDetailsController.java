@@ -7,19 +7,17 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -30,31 +28,25 @@ import org.candour.web.common.form.OutcomePage;
 @Path("p/{partnership}/people/reach")
 @Controller
 @RequestScoped
-public class ContactDetailsController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class ContactDetailsController extends AbstractController {
+  @Inject PeopleService peopleService;
 
   @GET
-  public Response form(@Context UriInfo here, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@Context UriInfo here) {
+    Caller caller = caller();
     return show(200, caller, form(caller, new FormData(here.getQueryParameters())), List.of());
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     ContactDetailsForm form = form(caller, formData);
     List<FieldError> wrong = form.errors();
     return wrong.isEmpty()
         ? OutcomePage.of(
-            casework
-                .people()
-                .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+            peopleService.execute(
+                caller.who(), form.command(), CommandOptionFields.options(formData)),
             view ->
                 PageResponses.redirectTo(
                     PeopleUrls.person(caller, form.person()), FlashMessage.RECORDED),
@@ -78,7 +70,7 @@ public class ContactDetailsController {
 
   private ContactDetailsForm form(Caller caller, FormData formData) {
     PeopleView view =
-        casework.people().view(caller.who(), Optional.empty()).orElseThrow(NotFoundException::new);
+        peopleService.view(caller.who(), Optional.empty()).orElseThrow(NotFoundException::new);
     return new AppointmentFormatter(view)
         .person(formData.text("who"))
         .filter(person -> view.manages() || person.equals(caller.who().person()))

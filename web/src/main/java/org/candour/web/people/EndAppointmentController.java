@@ -8,19 +8,18 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
+import org.candour.application.work.worklist.ListService;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -34,28 +33,24 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/people/end/{appointment: [0-9a-z]{1,26}}")
 @Controller
 @RequestScoped
-public class EndAppointmentController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class EndAppointmentController extends AbstractController {
+  @Inject PeopleService peopleService;
+  @Inject ListService listService;
 
   @PathParam("appointment")
   String appointment = "";
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form() {
+    Caller caller = caller();
     return show(200, FormStage.FORM, caller, form(caller, FormData.empty()), List.of());
   }
 
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     EndAppointmentForm form = form(caller, formData);
     List<FieldError> wrong = form.errors();
@@ -64,9 +59,7 @@ public class EndAppointmentController {
       return show(wrong.isEmpty() ? 200 : 422, stage, caller, form, wrong);
     }
     return OutcomePage.of(
-        casework
-            .people()
-            .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        peopleService.execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 form.status().appointment().person().equals(caller.who().person())
@@ -93,16 +86,13 @@ public class EndAppointmentController {
 
   private UncoveredWorkSection uncoveredWork(Caller caller, EndAppointmentForm form) {
     return UncoveredWorkSection.of(
-        casework
-            .lists()
-            .leftVacantBy(caller.who(), form.status().appointment(), form.firstVacantDay()),
+        listService.leftVacantBy(caller.who(), form.status().appointment(), form.firstVacantDay()),
         caller);
   }
 
   private EndAppointmentForm form(Caller caller, FormData formData) {
     PeopleView view =
-        casework
-            .people()
+        peopleService
             .view(caller.who(), Optional.empty())
             .filter(PeopleView::manages)
             .orElseThrow(NotFoundException::new);

@@ -8,20 +8,18 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.InvitationCommand;
 import org.candour.application.common.command.PeopleCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -36,33 +34,25 @@ import org.eclipse.microprofile.config.Config;
 @Path("p/{partnership}/people/invited")
 @Controller
 @RequestScoped
-public class PendingInvitationController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class PendingInvitationController extends AbstractController {
+  @Inject PeopleService peopleService;
   @Inject Config config;
 
   /**
    * Redirects a GET, as after an expired session, to the people page, which lists the invitations.
    */
   @GET
-  public Response people(
-      @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    return PageResponses.redirectTo(
-        PeopleUrls.people(callers.requireCaller(partnership, security)));
+  public Response people() {
+    return PageResponses.redirectTo(PeopleUrls.people(caller()));
   }
 
   @POST
-  public Response send(
-      @PathParam("partnership") String partnership,
-      MultivaluedMap<String, String> sent,
-      @Context HttpServletRequest request,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent, @Context HttpServletRequest request) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     PeopleCommand command = command(formData);
     return OutcomePage.of(
-        casework.people().execute(caller.who(), command, CommandOptionFields.options(formData)),
+        peopleService.execute(caller.who(), command, CommandOptionFields.options(formData)),
         view -> completed(view, message(command), caller, pages, request),
         (status, reasons) ->
             pages.show(
@@ -70,8 +60,7 @@ public class PendingInvitationController {
                 "people/people.vm",
                 PeopleUrls.page(caller, "People").failing(true),
                 PeoplePage.of(
-                        casework
-                            .people()
+                        peopleService
                             .view(caller.who(), Optional.empty())
                             .orElseThrow(NotFoundException::new),
                         UncoveredWorkSection.none(),

@@ -7,24 +7,23 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
+import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.DateInput;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -34,18 +33,14 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/people")
 @Controller
 @RequestScoped
-public class PeopleController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class PeopleController extends AbstractController {
+  @Inject ListService listService;
+  @Inject AuditTrailService auditTrailService;
+  @Inject PeopleService peopleService;
 
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     PeopleView view = view(caller, Optional.empty());
     return pages.show(
         "people/people.vm",
@@ -54,8 +49,7 @@ public class PeopleController {
             view,
             view.manages()
                 ? UncoveredWorkSection.of(
-                    new ListRows.LeftVacant(
-                        List.of(), casework.lists().unassignedWork(caller.who())),
+                    new ListRows.LeftVacant(List.of(), listService.unassignedWork(caller.who())),
                     caller)
                 : UncoveredWorkSection.none(),
             caller));
@@ -66,9 +60,8 @@ public class PeopleController {
   public Response person(
       @QueryParam("who") @DefaultValue("") String who,
       @QueryParam("done") @Nullable String done,
-      @QueryParam("ended") @DefaultValue("") String ended,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("ended") @DefaultValue("") String ended) {
+    Caller caller = caller();
     PeopleView view = view(caller, Optional.empty());
     PersonId person =
         new AppointmentFormatter(view).person(who).orElseThrow(NotFoundException::new);
@@ -91,18 +84,16 @@ public class PeopleController {
         .map(
             form ->
                 UncoveredWorkSection.of(
-                    casework
-                        .lists()
-                        .leftVacantBy(
-                            caller.who(), form.status().appointment(), form.firstVacantDay()),
+                    listService.leftVacantBy(
+                        caller.who(), form.status().appointment(), form.firstVacantDay()),
                     caller))
         .orElseGet(UncoveredWorkSection::none);
   }
 
   @GET
   @Path("seats")
-  public Response seats(@Context UriInfo here, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response seats(@Context UriInfo here) {
+    Caller caller = caller();
     FormData formData = new FormData(here.getQueryParameters());
     DateInput on = DateInput.read("on", formData);
     List<FieldError> wrong =
@@ -117,10 +108,10 @@ public class PeopleController {
 
   @GET
   @Path("history")
-  public Response history(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response history() {
+    Caller caller = caller();
     PeopleHistory history =
-        casework.auditTrail().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
+        auditTrailService.ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         "people/history.vm",
         PeopleUrls.page(caller, "People history"),
@@ -129,12 +120,10 @@ public class PeopleController {
 
   @GET
   @Path("readings")
-  public Response readings(
-      @QueryParam("page") @DefaultValue("1") int page, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response readings(@QueryParam("page") @DefaultValue("1") int page) {
+    Caller caller = caller();
     ListRows.Page<ListRows.AccessLogRow> rows =
-        casework
-            .auditTrail()
+        auditTrailService
             .accessLog(caller.who(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
     return pages.show(
@@ -144,6 +133,6 @@ public class PeopleController {
   }
 
   private PeopleView view(Caller caller, Optional<LocalDate> day) {
-    return casework.people().view(caller.who(), day).orElseThrow(NotFoundException::new);
+    return peopleService.view(caller.who(), day).orElseThrow(NotFoundException::new);
   }
 }

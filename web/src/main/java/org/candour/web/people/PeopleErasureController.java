@@ -1,15 +1,17 @@
 package org.candour.web.people;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
+import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.web.common.Page;
@@ -22,12 +24,15 @@ import org.candour.web.records.erasure.ErasureForm;
 @Controller
 @RequestScoped
 public class PeopleErasureController extends AbstractErasureController<Caller> {
+  @Inject PeopleService peopleService;
+  @Inject AuditTrailService auditTrailService;
+
   @PathParam("place")
   long place;
 
   @Override
-  protected Caller open(SecurityContext security) {
-    return callers.requireCaller(partnership, security);
+  protected Caller open() {
+    return caller();
   }
 
   @Override
@@ -47,7 +52,7 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
 
   @Override
   protected Outcome<?> erase(Caller caller, ErasureCommand.Erase command, CommandOptions options) {
-    return casework.people().execute(caller.who(), command, options);
+    return peopleService.execute(caller.who(), command, options);
   }
 
   @Override
@@ -58,7 +63,7 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
   @Override
   protected ErasureForm buildForm(Caller caller, FormData formData) {
     PeopleHistory history =
-        casework.auditTrail().ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
+        auditTrailService.ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
     return new PeopleErasure(history, caller)
         .form(place, formData)
         .orElseThrow(NotFoundException::new);

@@ -7,20 +7,18 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -32,24 +30,19 @@ import org.candour.web.common.form.OutcomePage;
 @Path("p/{partnership}/people/name")
 @Controller
 @RequestScoped
-public class PersonNameController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class PersonNameController extends AbstractController {
+  @Inject PeopleService peopleService;
 
   @GET
-  public Response form(@Context UriInfo here, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@Context UriInfo here) {
+    Caller caller = caller();
     return show(200, FormStage.FORM, caller, new FormData(here.getQueryParameters()), List.of());
   }
 
   @POST
   @HasPreview
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     PersonNameForm form = form(caller, formData);
     List<FieldError> wrong = form.errors();
@@ -58,9 +51,7 @@ public class PersonNameController {
       return show(wrong.isEmpty() ? 200 : 422, stage, caller, formData, wrong);
     }
     return OutcomePage.of(
-        casework
-            .people()
-            .execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        peopleService.execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(PeopleUrls.person(caller, form.person()), FlashMessage.NAMED),
         (status, reasons) ->
@@ -83,8 +74,7 @@ public class PersonNameController {
 
   private PersonNameForm form(Caller caller, FormData formData) {
     PeopleView view =
-        casework
-            .people()
+        peopleService
             .view(caller.who(), Optional.empty())
             .filter(PeopleView::manages)
             .orElseThrow(NotFoundException::new);

@@ -8,15 +8,14 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
-import org.candour.application.Casework;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.PeopleService;
+import org.candour.application.records.audittrail.AuditTrailService;
 import org.candour.application.records.audittrail.PeopleHistory;
 import org.candour.domain.form.FieldKind;
 import org.candour.domain.form.TextInput;
@@ -24,8 +23,8 @@ import org.candour.domain.journal.AppointmentEvent.Appointed;
 import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
 import org.candour.domain.journal.JournalEntry;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
@@ -38,29 +37,25 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/people/withdraw/{place: \\d{1,9}}")
 @Controller
 @RequestScoped
-public class WithdrawAppointmentController {
+public class WithdrawAppointmentController extends AbstractController {
   private static final String REASON = "reason";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject PeopleService peopleService;
+  @Inject AuditTrailService auditTrailService;
 
   @PathParam("place")
   long place;
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form() {
+    Caller caller = caller();
     return show(200, caller, FormData.empty(), List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     String reason = formData.text(REASON);
     if (reason.isEmpty() || TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
@@ -71,12 +66,10 @@ public class WithdrawAppointmentController {
       return show(422, caller, formData, List.of(FieldError.input(REASON, says)));
     }
     return OutcomePage.of(
-        casework
-            .people()
-            .execute(
-                caller.who(),
-                new AppointmentCommand.WithdrawAppointment(place, reason),
-                CommandOptionFields.options(formData)),
+        peopleService.execute(
+            caller.who(),
+            new AppointmentCommand.WithdrawAppointment(place, reason),
+            CommandOptionFields.options(formData)),
         view -> PageResponses.redirectTo(PeopleUrls.people(caller), FlashMessage.TAKEN_BACK),
         (status, reasons) ->
             show(
@@ -88,8 +81,7 @@ public class WithdrawAppointmentController {
 
   private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
     PeopleHistory history =
-        casework
-            .auditTrail()
+        auditTrailService
             .ofPartnership(caller.who())
             .filter(h -> h.people().manages())
             .orElseThrow(NotFoundException::new);

@@ -6,10 +6,10 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.function.Function;
-import org.candour.application.Casework;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.domain.rule.Reason;
 import org.candour.web.common.Link;
@@ -24,7 +24,7 @@ import org.candour.web.common.form.OutcomePage;
 /** Undoes a change to the draft, asking first if the same sections have been changed since. */
 @ApplicationScoped
 public class DraftUndoHandler {
-  @Inject Casework casework;
+  @Inject DraftService draftService;
   @Inject PageResponses pages;
 
   /**
@@ -40,14 +40,13 @@ public class DraftUndoHandler {
       int upTo,
       FormData formData,
       Function<DraftView, Response> done) {
-    int before =
-        casework.drafts().draft(caller.who(), draft).map(DraftUndoHandler::newest).orElse(0);
+    int before = draftService.draft(caller.who(), draft).map(DraftUndoHandler::newest).orElse(0);
     PolicyDraftCommand command =
         upTo > 0
             ? new PolicyDraftCommand.UndoUpTo(draft, revision, upTo)
             : new PolicyDraftCommand.UndoRevision(draft, revision);
     Outcome<DraftView> outcome =
-        casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
+        draftService.execute(caller.who(), command, CommandOptionFields.options(formData));
     String home = Urls.of("p", caller.who().partnership().value(), "policy", "draft");
     if (outcome instanceof Outcome.Changed<DraftView> since) {
       return show(409, caller, conflictPage(caller, since.current(), revision, home));
@@ -69,8 +68,7 @@ public class DraftUndoHandler {
         caller.who().person(),
         home,
         number ->
-            casework
-                .drafts()
+            draftService
                 .text(caller.who(), view.draft().id(), number)
                 .orElseThrow(NotFoundException::new));
   }

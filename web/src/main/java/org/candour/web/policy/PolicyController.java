@@ -7,32 +7,30 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.StoredFramework;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
+import org.candour.application.policy.PolicyUpdateService;
 import org.candour.config.FrameworkReader;
 import org.candour.config.UploadContext;
 import org.candour.config.prose.PlainPolicy;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.policy.PolicyPage.WarningView;
 
@@ -40,20 +38,18 @@ import org.candour.web.policy.PolicyPage.WarningView;
 @Path("p/{partnership}/policy")
 @Controller
 @RequestScoped
-public class PolicyController {
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-  @Inject Casework casework;
+public class PolicyController extends AbstractController {
+  @Inject PolicyUpdateService policyUpdateService;
+  @Inject DraftService draftService;
+  @Inject PartnershipService partnershipService;
   @Inject InstantSource clock;
 
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response show(
-      @PathParam("partnership") String partnership,
       @QueryParam("section") @DefaultValue("") String section,
-      @QueryParam("q") @DefaultValue("") String query,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("q") @DefaultValue("") String query) {
+    Caller caller = caller();
     PolicyReader.View view =
         new PolicyReader(
                 caller,
@@ -69,7 +65,7 @@ public class PolicyController {
   }
 
   private String update(Caller caller) {
-    return casework.policyUpdates().isAvailable(caller.who()) ? policyUrl(caller) + "/update" : "";
+    return policyUpdateService.isAvailable(caller.who()) ? policyUrl(caller) + "/update" : "";
   }
 
   /**
@@ -82,8 +78,7 @@ public class PolicyController {
     if (caller.inBusinessUnit()) {
       links.add(
           new Link(
-              casework
-                  .drafts()
+              draftService
                   .open(caller.who())
                   .map(PolicyController::continueDraftLabel)
                   .orElse("Change this policy"),
@@ -113,7 +108,7 @@ public class PolicyController {
   /** Describes the next version, if one is published to take effect later. */
   private String next(Caller caller) {
     LocalDate today = LondonTime.dayOf(clock.instant());
-    return casework.partnerships().frameworks(caller.who()).stream()
+    return partnershipService.frameworks(caller.who()).stream()
         .filter(f -> f.inForceFrom().isAfter(today))
         .min(Comparator.comparing(StoredFramework::inForceFrom))
         .flatMap(f -> new FrameworkReader().read(f.text().array()).framework())
@@ -125,7 +120,7 @@ public class PolicyController {
   private List<WarningView> warnings(Caller caller) {
     UploadContext upload =
         UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
-    return casework.partnerships().frameworks(caller.who()).stream()
+    return partnershipService.frameworks(caller.who()).stream()
         .filter(f -> f.version() == caller.framework().version())
         .flatMap(
             f ->

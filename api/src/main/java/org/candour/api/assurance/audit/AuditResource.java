@@ -12,12 +12,12 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
@@ -29,24 +29,16 @@ import org.candour.http.RateLimited;
 /** REST endpoint for an audit. Agencies are asked and chased through the requests of its step. */
 @Path("partnerships/{partnership}/cases/{reference}/audit")
 @RequestScoped
-public class AuditResource {
+public class AuditResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject AuditService auditService;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public AuditResponse read() {
-    return casework
-        .audits()
-        .view(callers.tenantUser(partnership), reference)
+    return auditService
+        .view(user(), reference)
         .map(AuditResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -56,9 +48,8 @@ public class AuditResource {
   @Produces(MediaType.APPLICATION_JSON)
   public AuditFormResponse form(
       @PathParam("agency") String agency, @PathParam("subject") String subject) {
-    return casework
-        .audits()
-        .form(callers.tenantUser(partnership), reference, agency, subject)
+    return auditService
+        .form(user(), reference, agency, subject)
         .map(AuditFormResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -67,9 +58,8 @@ public class AuditResource {
   @Path("spreadsheet")
   @RateLimited(RateLimit.EXPORT)
   public Response spreadsheet() {
-    return casework
-        .audits()
-        .spreadsheet(callers.tenantUser(partnership), reference)
+    return auditService
+        .spreadsheet(user(), reference)
         .map(DownloadResponses::workbook)
         .orElseThrow(ProblemException::notFound);
   }
@@ -80,12 +70,12 @@ public class AuditResource {
   @Produces(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     AuditCommand command = AuditCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.audits().execute(user, reference, command, options),
+        auditService.execute(user, reference, command, options),
         Response.Status.OK,
         AuditResponse::of);
   }

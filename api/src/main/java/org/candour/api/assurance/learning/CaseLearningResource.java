@@ -6,18 +6,17 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.LearningCommand;
 import org.candour.application.common.command.TenantUser;
@@ -28,24 +27,16 @@ import org.eclipse.microprofile.config.Config;
 @Path("partnerships/{partnership}/cases/{reference}/learning")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class CaseLearningResource {
+public class CaseLearningResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject LearningService learningService;
   @Inject Config config;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @GET
   public CaseLearningResponse read() {
-    return casework
-        .learning()
-        .view(callers.tenantUser(partnership), reference)
+    return learningService
+        .view(user(), reference)
         .map(CaseLearningResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -54,14 +45,14 @@ public class CaseLearningResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response execute(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     LearningCommand command =
         LearningCommandParser.read(
             json, config.getOptionalValue("candour.mail.host", String.class).isEmpty());
     CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.learning().execute(user, reference, command, options),
+        learningService.execute(user, reference, command, options),
         Response.Status.OK,
         CaseLearningResponse::of);
   }

@@ -14,16 +14,17 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.assurance.learning.BulletinFiles;
 import org.candour.application.assurance.learning.LearningLibrary;
+import org.candour.application.assurance.learning.LearningService;
+import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.SharingCommand;
 import org.candour.application.common.command.TenantUser;
@@ -33,13 +34,10 @@ import org.jspecify.annotations.Nullable;
 /** REST endpoint for the partnership's findings, bulletins and learning events. */
 @Path("partnerships/{partnership}/learning")
 @RequestScoped
-public class LearningResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class LearningResource extends AbstractResource {
+  @Inject LearningService learningService;
+  @Inject SharingService sharingService;
   @Inject BulletinFiles files;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
@@ -51,9 +49,8 @@ public class LearningResource {
     LearningLibrary.Filter filter =
         new LearningLibrary.Filter(theme, LearningLibrary.Kind.of(kind), text);
     LearningLibrary library =
-        casework
-            .learning()
-            .library(callers.tenantUser(partnership), filter, QueryParams.page(page))
+        learningService
+            .library(user(), filter, QueryParams.page(page))
             .orElseThrow(ProblemException::notFound);
     if (!kind.isEmpty() && filter.kind().isEmpty()) {
       throw InvalidRequestException.of(
@@ -71,11 +68,7 @@ public class LearningResource {
   @Produces(MediaType.APPLICATION_JSON)
   public SharedLearningResponse.All shared() {
     return new SharedLearningResponse.All(
-        casework
-            .sharing()
-            .list(callers.tenantUser(partnership))
-            .orElseThrow(ProblemException::notFound)
-            .stream()
+        sharingService.list(user()).orElseThrow(ProblemException::notFound).stream()
             .map(SharedLearningResponse::of)
             .toList());
   }
@@ -84,9 +77,8 @@ public class LearningResource {
   @Path("shared/{learningItem}")
   @Produces(MediaType.APPLICATION_JSON)
   public SharedLearningResponse get(@PathParam("learningItem") String id) {
-    return casework
-        .sharing()
-        .view(callers.tenantUser(partnership), id)
+    return sharingService
+        .view(user(), id)
         .map(SharedLearningResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -97,12 +89,12 @@ public class LearningResource {
   @Produces(MediaType.APPLICATION_JSON)
   public Response answer(
       @PathParam("learningItem") String id, JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     SharingCommand command = SharingCommandParser.read(json, id);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.sharing().execute(user, command, options),
+        sharingService.execute(user, command, options),
         Response.Status.OK,
         SharedLearningResponse::of);
   }
@@ -111,9 +103,7 @@ public class LearningResource {
   @Path("shared/{learningItem}/files/{number}")
   public Response file(@PathParam("learningItem") String id, @PathParam("number") String number) {
     BulletinFiles.Download found =
-        files
-            .find(callers.tenantUser(partnership), id, number)
-            .orElseThrow(ProblemException::notFound);
+        files.find(user(), id, number).orElseThrow(ProblemException::notFound);
     return DownloadResponses.published(
         found.title(), found.file(), out -> files.writeTo(found, out));
   }

@@ -15,7 +15,6 @@ import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.PublicEndpoint;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.Casework;
 import org.candour.application.assurance.learning.SurveyResults;
 import org.candour.application.assurance.learning.SurveyService;
 import org.candour.application.common.command.Outcome;
@@ -34,7 +33,7 @@ import org.candour.http.RateLimited;
 public class SurveyLinkResource {
   private static final int MAX_LINK_LENGTH = 500;
 
-  @Inject Casework casework;
+  @Inject SurveyService surveyService;
 
   /** What the link can do, with its questions if it is open. */
   public record SurveyFormResponse(
@@ -61,8 +60,8 @@ public class SurveyLinkResource {
     String secret = parts[parts.length - 1];
     SurveyService.SurveyForm survey =
         answers.isEmpty()
-            ? casework.surveys().open(partnership, secret)
-            : casework.surveys().reply(partnership, secret, answers);
+            ? surveyService.open(partnership, secret)
+            : surveyService.reply(partnership, secret, answers);
     List<Reason> refusals =
         answers.isEmpty()
                 || survey.status() == SurveyService.Status.OPEN

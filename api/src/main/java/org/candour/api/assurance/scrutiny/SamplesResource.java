@@ -13,12 +13,12 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.SamplingCommand;
 import org.candour.engine.scrutiny.SamplingFrame;
@@ -32,19 +32,14 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/scrutiny/samples")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class SamplesResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class SamplesResource extends AbstractResource {
+  @Inject ScrutinyService scrutinyService;
 
   /** Lists the samples, newest first. */
   @GET
-  public SampleResponse.All list(@PathParam("partnership") String partnership) {
+  public SampleResponse.All list() {
     return new SampleResponse.All(
-        casework
-            .scrutiny()
-            .samples(callers.tenantUser(partnership))
-            .orElseThrow(ProblemException::notFound)
-            .stream()
+        scrutinyService.samples(user()).orElseThrow(ProblemException::notFound).stream()
             .map(SampleResponse.Row::of)
             .toList());
   }
@@ -56,11 +51,7 @@ public class SamplesResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public Response draw(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers,
-      @Context UriInfo here) {
+  public Response draw(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
     SamplingCommand.DrawSample command =
         new SamplingCommand.DrawSample(
             new SamplingFrame(json.day("from"), json.day("to"), json.optionalText("concept")),
@@ -69,7 +60,7 @@ public class SamplesResource {
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.createdWithoutETag(
-        casework.scrutiny().draw(callers.tenantUser(partnership), command, options),
+        scrutinyService.draw(user(), command, options),
         here,
         view -> Long.toString(view.row().place()),
         SampleResponse::of);
@@ -79,11 +70,9 @@ public class SamplesResource {
   @GET
   @Path("{place}")
   @RateLimited(RateLimit.COMPARISON)
-  public SampleResponse get(
-      @PathParam("partnership") String partnership, @PathParam("place") long place) {
-    return casework
-        .scrutiny()
-        .sample(callers.tenantUser(partnership), place)
+  public SampleResponse get(@PathParam("place") long place) {
+    return scrutinyService
+        .sample(user(), place)
         .map(SampleResponse::of)
         .orElseThrow(ProblemException::notFound);
   }

@@ -13,12 +13,11 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
 import org.candour.application.cases.files.AttachmentService;
@@ -33,16 +32,12 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/scrutiny/audits")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ScrutinyAuditsResource {
+public class ScrutinyAuditsResource extends AbstractResource {
 
   static final int MAX_BODY_BYTES = 512 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ScrutinyAuditService scrutinyAuditService;
   @Inject AttachmentService attachments;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   public WorkspaceResponse list() {
@@ -55,7 +50,7 @@ public class ScrutinyAuditsResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response begin(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     ScrutinyAuditCommand.BeginScrutinyAudit command =
         new ScrutinyAuditCommand.BeginScrutinyAudit(json.text("type"));
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
@@ -69,17 +64,16 @@ public class ScrutinyAuditsResource {
 
   @GET
   @Path("{reference}")
-  public ScrutinyAuditResponse read(@PathParam("reference") String reference) {
-    return ScrutinyAuditResponse.of(audit(reference));
+  public ScrutinyAuditResponse read() {
+    return ScrutinyAuditResponse.of(audit());
   }
 
   @POST
   @Path("{reference}/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response write(
-      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
-    ScrutinyAuditCommand command = ScrutinyAuditCommandParser.read(json, audit(reference).type());
+  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+    ScrutinyAuditCommand command = ScrutinyAuditCommandParser.read(json, audit().type());
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
@@ -90,8 +84,7 @@ public class ScrutinyAuditsResource {
 
   @GET
   @Path("{reference}/worksheets/{place}")
-  public WorksheetResponse worksheet(
-      @PathParam("reference") String reference, @PathParam("place") int position) {
+  public WorksheetResponse worksheet(@PathParam("place") int position) {
     return audits()
         .worksheet(user(), reference, position)
         .map(WorksheetResponse::of)
@@ -101,10 +94,7 @@ public class ScrutinyAuditsResource {
   @GET
   @Path("{reference}/worksheets/{place}/files/{file}")
   @Produces(MediaType.WILDCARD)
-  public Response file(
-      @PathParam("reference") String reference,
-      @PathParam("place") int position,
-      @PathParam("file") String file) {
+  public Response file(@PathParam("place") int position, @PathParam("file") String file) {
     return audits()
         .file(user(), reference, position, file, attachments)
         .map(DownloadResponses::file)
@@ -113,7 +103,7 @@ public class ScrutinyAuditsResource {
 
   @GET
   @Path("{reference}/report")
-  public ScrutinyAuditResponse.Report report(@PathParam("reference") String reference) {
+  public ScrutinyAuditResponse.Report report() {
     return audits()
         .report(user(), reference)
         .map(report -> new ScrutinyAuditResponse.Report(report.byline(), report.sections()))
@@ -124,7 +114,7 @@ public class ScrutinyAuditsResource {
   @Path("{reference}/report/word")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response word(@PathParam("reference") String reference) {
+  public Response word() {
     return DownloadResponses.word(
         audits().paper(user(), reference).orElseThrow(ProblemException::notFound));
   }
@@ -133,20 +123,16 @@ public class ScrutinyAuditsResource {
   @Path("{reference}/report/pdf")
   @Produces(MediaType.WILDCARD)
   @Heavy
-  public Response pdf(@PathParam("reference") String reference) {
+  public Response pdf() {
     return DownloadResponses.pdf(
         audits().paper(user(), reference).orElseThrow(ProblemException::notFound));
   }
 
-  private ScrutinyAuditView audit(String reference) {
+  private ScrutinyAuditView audit() {
     return audits().view(user(), reference).orElseThrow(ProblemException::notFound);
   }
 
   private ScrutinyAuditService audits() {
-    return casework.scrutinyAudits();
-  }
-
-  private TenantUser user() {
-    return callers.tenantUser(partnership);
+    return scrutinyAuditService;
   }
 }

@@ -5,17 +5,16 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.application.common.command.TenantUser;
@@ -25,24 +24,20 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/scrutiny/diary")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ScrutinyDiaryResource {
+public class ScrutinyDiaryResource extends AbstractResource {
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ScrutinyAuditService scrutinyAuditService;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ScrutinyAuditsResource.MAX_BODY_BYTES)
-  public Response write(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+  public Response write(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = caller().who();
     ScrutinyAuditCommand command = ScrutinyAuditCommandParser.readDiary(json);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.scrutinyAudits().diary(user, command, options),
+        scrutinyAuditService.diary(user, command, options),
         Response.Status.OK,
         WorkspaceResponse::of);
   }

@@ -7,23 +7,22 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 
 /** REST endpoint for the work of a scrutineer in all their partnerships. */
 @Path("scrutiny/workspaces")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class WorkspacesResource {
+public class WorkspacesResource extends AbstractResource {
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ScrutinyAuditService scrutinyAuditService;
 
   @GET
   public WorkspaceResponse.All list() {
-    List<ScrutinyWorkspace> workspaces = casework.scrutinyAudits().workspaces(callers.person());
+    List<ScrutinyWorkspace> workspaces = scrutinyAuditService.workspaces(account());
     if (workspaces.isEmpty()) {
       throw ProblemException.notFound();
     }

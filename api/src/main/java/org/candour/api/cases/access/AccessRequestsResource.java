@@ -5,18 +5,17 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
-import org.candour.application.Casework;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.AccessRequestCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
@@ -29,29 +28,25 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/access-requests")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class AccessRequestsResource {
+public class AccessRequestsResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 64 * 1024;
   private static final String ACKNOWLEDGEMENT =
       "If a case with this reference exists and you cannot see it, your request has been"
           + " sent to the business unit. You will be able to open the case if they grant access.";
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject AccessService accessService;
 
   /** Requests access, with a reason. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response requestAccess(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+  public Response requestAccess(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = caller().who();
     AccessRequestCommand.AskAccess asks = AccessCommandParser.request(json);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.access().requestAccess(user, asks.reference(), asks.reason(), options),
+        accessService.requestAccess(user, asks.reference(), asks.reason(), options),
         Response.Status.ACCEPTED,
         asked -> new Asked(ACKNOWLEDGEMENT));
   }

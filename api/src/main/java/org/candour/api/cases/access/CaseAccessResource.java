@@ -6,19 +6,18 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
@@ -28,22 +27,19 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/cases/{reference}/access")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class CaseAccessResource {
+public class CaseAccessResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 64 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject AccessService accessService;
 
   /**
    * Returns the access list to users who decide access requests or may declare conflicts of
    * interest for others. An agency's contact sees only that agency's representatives.
    */
   @GET
-  public CaseAccessResponse read(
-      @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
-    TenantUser user = callers.caller(partnership).who();
-    return casework
-        .access()
+  public CaseAccessResponse read() {
+    TenantUser user = caller().who();
+    return accessService
         .view(user, reference)
         .map(CaseAccessResponse::of)
         .orElseThrow(ProblemException::notFound);
@@ -54,17 +50,13 @@ public class CaseAccessResource {
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response record(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+  public Response record(JsonRequest json, @Context HttpHeaders headers) {
+    TenantUser user = caller().who();
     AccessCommand command = AccessCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.access().execute(user, reference, command, options),
+        accessService.execute(user, reference, command, options),
         Response.Status.OK,
         accessResult -> new AccessRecorded(accessResult.reference(), accessResult.open()));
   }

@@ -4,14 +4,13 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.records.audittrail.AuditTrailService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,18 +20,15 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/readings")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PartnershipAccessLogResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class PartnershipAccessLogResource extends AbstractResource {
+  @Inject AuditTrailService auditTrailService;
 
   /** Returns a page of log entries, newest first. */
   @GET
-  public AccessLogResponse read(
-      @PathParam("partnership") String partnership, @QueryParam("page") @Nullable String page) {
+  public AccessLogResponse read(@QueryParam("page") @Nullable String page) {
     int number = QueryParams.page(page);
-    return casework
-        .auditTrail()
-        .accessLog(callers.tenantUser(partnership), number)
+    return auditTrailService
+        .accessLog(user(), number)
         .map(AccessLogResponse::of)
         .orElseThrow(ProblemException::notFound);
   }

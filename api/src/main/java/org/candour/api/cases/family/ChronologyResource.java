@@ -4,13 +4,12 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.ChronologyDocuments;
 import org.candour.application.common.store.ReadKind;
@@ -20,15 +19,8 @@ import org.candour.http.Heavy;
 /** REST endpoint for the merged chronology of a case. */
 @Path("partnerships/{partnership}/cases/{reference}/chronology")
 @RequestScoped
-public class ChronologyResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class ChronologyResource extends AbstractResource {
+  @Inject CaseService caseService;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
@@ -51,9 +43,8 @@ public class ChronologyResource {
   }
 
   private CaseView open() {
-    return casework
-        .cases()
-        .view(callers.tenantUser(partnership), reference, ReadKind.PAPER)
+    return caseService
+        .view(user(), reference, ReadKind.PAPER)
         .orElseThrow(ProblemException::notFound);
   }
 }

@@ -4,13 +4,12 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.cases.family.Genogram;
 import org.candour.http.DownloadResponses;
@@ -18,15 +17,8 @@ import org.candour.http.DownloadResponses;
 /** REST endpoint that reads the family. Changes are commands on the case. */
 @Path("partnerships/{partnership}/cases/{reference}/family")
 @RequestScoped
-public class FamilyResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class FamilyResource extends AbstractResource {
+  @Inject CaseService caseService;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
@@ -44,9 +36,6 @@ public class FamilyResource {
   }
 
   private CaseView open() {
-    return casework
-        .cases()
-        .view(callers.tenantUser(partnership), reference)
-        .orElseThrow(ProblemException::notFound);
+    return caseService.view(user(), reference).orElseThrow(ProblemException::notFound);
   }
 }

@@ -12,7 +12,7 @@ import jakarta.ws.rs.core.UriInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
@@ -30,18 +30,14 @@ import org.jspecify.annotations.Nullable;
  * Base REST endpoint for the files of a case or a meeting. Subclasses declare the upload, because
  * its query parameters differ.
  */
-public abstract class AbstractFilesResource {
+public abstract class AbstractFilesResource extends AbstractResource {
   /**
    * A body size ceiling above any configured file size limit, so that the rejection can state the
    * configured limit instead.
    */
   static final int MAX_BODY_BYTES = 1024 * 1024 * 1024;
 
-  @Inject ApiCallerResolver callers;
   @Inject AttachmentService attachments;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   abstract AttachmentTarget target();
 
@@ -49,7 +45,7 @@ public abstract class AbstractFilesResource {
   @GET
   public AttachmentListResponse list() {
     return attachments
-        .list(callers.tenantUser(partnership), target())
+        .list(user(), target())
         .map(
             view ->
                 new AttachmentListResponse(
@@ -63,7 +59,7 @@ public abstract class AbstractFilesResource {
   @Produces(MediaType.WILDCARD)
   public Response download(@PathParam("file") String file) {
     return attachments
-        .open(callers.tenantUser(partnership), target(), file)
+        .open(user(), target(), file)
         .map(DownloadResponses::file)
         .orElseThrow(ProblemException::notFound);
   }
@@ -77,7 +73,7 @@ public abstract class AbstractFilesResource {
       HttpHeaders headers,
       UriInfo here)
       throws IOException {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     IncomingFile file = parseUpload(name, content, replaces, headers);
     return OutcomeResponses.createdWithoutETag(
         attachments.attach(

@@ -8,19 +8,18 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.cases.letters.LetterKind;
+import org.candour.application.cases.letters.LetterService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 
 /** REST endpoint that generates a letter about a review as a Word document or PDF. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/letters/{letter}")
 @RequestScoped
-public class LetterResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class LetterResource extends AbstractResource {
+  @Inject LetterService letterService;
 
   /**
    * Responds 404 if the policy has no notification to the national Panel for this kind of review.
@@ -28,18 +27,12 @@ public class LetterResource {
   @GET
   @Heavy
   public Response letter(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
       @PathParam("review") String review,
       @PathParam("letter") String letter,
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("format") @DefaultValue("") String format) {
     return LetterKind.of(letter)
-        .flatMap(
-            kind ->
-                casework
-                    .letters()
-                    .write(callers.tenantUser(partnership), reference, review, kind, agency))
+        .flatMap(kind -> letterService.write(user(), reference, review, kind, agency))
         .map(
             paper ->
                 format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))

@@ -13,14 +13,14 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.FrameworkAnswerParsers;
-import org.candour.application.Casework;
 import org.candour.application.cases.matters.MatterRegister;
+import org.candour.application.cases.matters.MatterService;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.Caller;
@@ -34,19 +34,15 @@ import org.candour.http.RateLimited;
 /** REST endpoint for registers of matters. An open matter is read and changed as a case is. */
 @Path("partnerships/{partnership}/matters")
 @RequestScoped
-public class MattersResource {
+public class MattersResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject MatterService matterService;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public RegistersResponse list() {
-    return RegistersResponse.of(casework.matters().registers(callers.caller(partnership).who()));
+    return RegistersResponse.of(matterService.registers(caller().who()));
   }
 
   @GET
@@ -71,7 +67,7 @@ public class MattersResource {
   @RateLimited(RateLimit.REFERRAL)
   public Response open(
       @PathParam("register") String type, JsonRequest json, @Context HttpHeaders headers) {
-    Caller caller = callers.caller(partnership);
+    Caller caller = caller();
     if (caller.framework().pathway(type).filter(ReviewType::isMatter).isEmpty()) {
       throw ProblemException.notFound();
     }
@@ -80,15 +76,12 @@ public class MattersResource {
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.matters().open(caller.who(), type, answers, options),
+        matterService.open(caller.who(), type, answers, options),
         Response.Status.CREATED,
         view -> RegisterResponse.MatterResponse.of(MatterView.of(view).orElseThrow()));
   }
 
   private MatterRegister register(String type) {
-    return casework
-        .matters()
-        .register(callers.tenantUser(partnership), type)
-        .orElseThrow(ProblemException::notFound);
+    return matterService.register(user(), type).orElseThrow(ProblemException::notFound);
   }
 }

@@ -6,16 +6,14 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.cases.notes.NoteService;
 import org.candour.domain.form.TextInput;
 import org.candour.http.MaxBodySize;
@@ -24,24 +22,16 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/cases/{reference}/notes")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PrivateNotesResource {
+public class PrivateNotesResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject NoteService noteService;
 
   /** Lists open tasks, soonest first, followed by notes, newest first. */
   @GET
   public PrivateNotesResponse read() {
-    return casework
-        .notes()
-        .list(callers.tenantUser(partnership), reference)
+    return noteService
+        .list(user(), reference)
         .map(PrivateNotesResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -64,15 +54,8 @@ public class PrivateNotesResource {
           "text", "is too long.", "Use at most " + NoteService.MAX_LENGTH + " characters.");
     }
     json.validate();
-    return casework
-        .notes()
-        .save(
-            callers.tenantUser(partnership),
-            reference,
-            note.orElseGet(() -> UUID.randomUUID().toString()),
-            text,
-            by,
-            done)
+    return noteService
+        .save(user(), reference, note.orElseGet(() -> UUID.randomUUID().toString()), text, by, done)
         .map(PrivateNotesResponse::of)
         .orElseThrow(ProblemException::notFound);
   }

@@ -4,23 +4,21 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.common.filter.ApiCallerResolver;
-import org.candour.application.Casework;
+import org.candour.api.common.filter.AbstractResource;
+import org.candour.application.cases.notes.NoteService;
 
 /** REST endpoint for the caller's private tasks across all cases. */
 @Path("partnerships/{partnership}/tasks")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PrivateTasksResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class PrivateTasksResource extends AbstractResource {
+  @Inject NoteService noteService;
 
   /** Lists open tasks, soonest first. */
   @GET
-  public PrivateTasksResponse tasks(@PathParam("partnership") String partnership) {
-    return PrivateTasksResponse.of(casework.notes().tasks(callers.caller(partnership).who()));
+  public PrivateTasksResponse tasks() {
+    return PrivateTasksResponse.of(noteService.tasks(caller().who()));
   }
 }

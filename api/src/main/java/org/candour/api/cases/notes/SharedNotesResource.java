@@ -6,19 +6,19 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.notes.shared.SharedNote;
+import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.application.common.command.TenantUser;
@@ -28,24 +28,17 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/cases/{reference}/shared-notes")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class SharedNotesResource {
+public class SharedNotesResource extends AbstractResource {
 
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject CaseService caseService;
+  @Inject SharedNoteService sharedNoteService;
 
   @GET
   public SharedNotesResponse list() {
-    return casework
-        .cases()
-        .view(callers.tenantUser(partnership), reference)
+    return caseService
+        .view(user(), reference)
         .filter(SharedNote::areVisible)
         .map(SharedNotesResponse::of)
         .orElseThrow(ProblemException::notFound);
@@ -55,12 +48,12 @@ public class SharedNotesResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response add(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.sharedNotes().add(user, reference, command, options),
+        sharedNoteService.add(user, reference, command, options),
         Response.Status.OK,
         SharedNotesResponse::of);
   }

@@ -9,14 +9,14 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
@@ -28,27 +28,23 @@ import org.candour.http.MaxBodySize;
     "partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}/chronology/import")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ChronologyImportResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class ChronologyImportResource extends AbstractResource {
+  @Inject ReturnService returnService;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
   public Response run(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
       @PathParam("review") String review,
       @PathParam("step") String step,
       @PathParam("agency") String agency,
       JsonRequest json) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     TableImport importer =
-        casework
-            .returns()
+        returnService
             .view(user, new ReturnLocator(reference, review, step, agency))
-            .flatMap(view -> casework.returns().chronologyImporter(user, view))
+            .flatMap(view -> returnService.chronologyImporter(user, view))
             .orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
         ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
@@ -23,8 +23,9 @@ import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.common.view.FrameworkAnswerParsers;
 import org.candour.api.people.organisations.OrganisationParser;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
@@ -38,19 +39,13 @@ import org.eclipse.microprofile.config.Config;
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/requests")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ReturnRequestsResource {
+public class ReturnRequestsResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject CaseService caseService;
+  @Inject ReturnRequestService returnRequestService;
   @Inject Config config;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("review")
   String review = "";
@@ -69,8 +64,8 @@ public class ReturnRequestsResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response send(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
-    CaseView view = casework.cases().view(user, reference).orElseThrow(ProblemException::notFound);
+    TenantUser user = user();
+    CaseView view = caseService.view(user, reference).orElseThrow(ProblemException::notFound);
     boolean mailServer = config.getOptionalValue("candour.mail.host", String.class).isPresent();
     ReturnRequestCommand command =
         json.oneOf("do", ACTIONS, Action.REQUEST_RETURNS) == Action.CHASE_RETURNS
@@ -88,7 +83,7 @@ public class ReturnRequestsResource {
             CommandOptionsParser.matchReason(json));
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.returnRequests().execute(user, reference, command, options),
+        returnRequestService.execute(user, reference, command, options),
         Response.Status.OK,
         RequestReceiptResponse::of);
   }

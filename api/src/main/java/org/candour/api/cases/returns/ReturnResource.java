@@ -13,14 +13,14 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.ApiVersionFallbacks;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
@@ -32,18 +32,11 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/returns/{agency}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ReturnResource {
+public class ReturnResource extends AbstractResource {
   /** Body size limit in bytes. A chronology may have thousands of entries. */
   private static final int MAX_BODY_BYTES = 4 * 1024 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject ReturnService returnService;
 
   @PathParam("review")
   String review = "";
@@ -57,7 +50,7 @@ public class ReturnResource {
   /** Returns the current draft or submitted return. */
   @GET
   public ReturnResponse read() {
-    return ReturnResponse.of(requireReturn(callers.tenantUser(partnership)));
+    return ReturnResponse.of(requireReturn(user()));
   }
 
   /** Executes the command selected by {@code do}, such as save, send or withdraw. */
@@ -65,7 +58,7 @@ public class ReturnResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     ReturnView before = requireReturn(user);
     ReturnCommand command =
         ReturnCommandParser.read(json, before.at(), before.inCase().framework());
@@ -77,12 +70,11 @@ public class ReturnResource {
     }
     return new OutcomeResponses<ReturnView>(ReturnResponse::of, view -> view.inCase().tag())
         .toResponse(
-            withCurrentView(user, casework.returns().execute(user, reference, command, options)));
+            withCurrentView(user, returnService.execute(user, reference, command, options)));
   }
 
   private ReturnView requireReturn(TenantUser user) {
-    return casework
-        .returns()
+    return returnService
         .view(user, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(ProblemException::notFound);
   }

@@ -12,15 +12,15 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.http.MaxBodySize;
@@ -29,7 +29,7 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/business")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class BusinessResource {
+public class BusinessResource extends AbstractResource {
 
   private static final OutcomeResponses<BusinessView> RESPONSES =
       new OutcomeResponses<>(BusinessResponse::of, BusinessView::tag);
@@ -37,12 +37,8 @@ public class BusinessResource {
   /** Body size limit in bytes. An entry may contain several narratives. */
   static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject BusinessService businessService;
   @Inject PublicationService publications;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @PathParam("body")
   String body = "";
@@ -72,9 +68,6 @@ public class BusinessResource {
   }
 
   private BusinessView open() {
-    return casework
-        .business()
-        .view(callers.tenantUser(partnership), body, meeting)
-        .orElseThrow(ProblemException::notFound);
+    return businessService.view(user(), body, meeting).orElseThrow(ProblemException::notFound);
   }
 }

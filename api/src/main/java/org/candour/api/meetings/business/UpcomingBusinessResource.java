@@ -16,16 +16,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.domain.time.EventTime;
 import org.candour.http.MaxBodySize;
@@ -34,13 +34,9 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/bodies/{body}/business")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class UpcomingBusinessResource {
+public class UpcomingBusinessResource extends AbstractResource {
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject BusinessService businessService;
 
   @PathParam("body")
   String body = "";
@@ -60,16 +56,13 @@ public class UpcomingBusinessResource {
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.business().raise(user, body, command, options),
+        businessService.raise(user, body, command, options),
         Response.Status.OK,
         UpcomingResponse::of);
   }
 
   private UpcomingBusiness open() {
-    return casework
-        .business()
-        .upcoming(callers.tenantUser(partnership), body)
-        .orElseThrow(ProblemException::notFound);
+    return businessService.upcoming(user(), body).orElseThrow(ProblemException::notFound);
   }
 
   /** The items, and the names of the body's kinds of business by id. */

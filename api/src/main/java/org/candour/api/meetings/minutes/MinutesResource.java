@@ -13,17 +13,17 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.meetings.minutes.MinutesResponse.WaitingMinutes;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
@@ -33,7 +33,7 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class MinutesResource {
+public class MinutesResource extends AbstractResource {
   private static final String MEETING = "bodies/{body}/meetings/{meeting}/minutes";
 
   private static final OutcomeResponses<MinutesView> RESPONSES =
@@ -42,17 +42,13 @@ public class MinutesResource {
   /** Body size limit in bytes, enough for one section's narrative. */
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject MinutesService minutesService;
 
   /** Lists the minutes awaiting action by the caller. */
   @GET
   @Path("minutes")
   public WaitingMinutes waiting() {
-    return MinutesResponse.of(casework.minutes().waiting(callers.caller(partnership).who()));
+    return MinutesResponse.of(minutesService.waiting(caller().who()));
   }
 
   /** Returns the latest version available to the caller. */
@@ -72,12 +68,12 @@ public class MinutesResource {
       @PathParam("meeting") String meeting,
       JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     view(body, meeting, Optional.empty());
     MinutesCommand command = MinutesCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
-    return RESPONSES.toResponse(casework.minutes().execute(user, body, meeting, command, options));
+    return RESPONSES.toResponse(minutesService.execute(user, body, meeting, command, options));
   }
 
   /** Returns the given version. */
@@ -115,9 +111,8 @@ public class MinutesResource {
   }
 
   private MinutesView view(String body, String meeting, Optional<Integer> version) {
-    return casework
-        .minutes()
-        .view(callers.tenantUser(partnership), body, meeting, version)
+    return minutesService
+        .view(user(), body, meeting, version)
         .orElseThrow(ProblemException::notFound);
   }
 }

@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -22,12 +22,8 @@ import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 
 /** Base REST endpoint for the packs of a meeting or a review. */
-public abstract class AbstractPacksResource {
-  @Inject ApiCallerResolver callers;
+public abstract class AbstractPacksResource extends AbstractResource {
   @Inject PackService packs;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   abstract PackTarget target();
 
@@ -35,7 +31,7 @@ public abstract class AbstractPacksResource {
   @Heavy
   public PacksResponse list() {
     return packs
-        .list(callers.tenantUser(partnership), target())
+        .list(user(), target())
         .map(PacksResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -45,7 +41,7 @@ public abstract class AbstractPacksResource {
   @Heavy
   public Response create(@Context UriInfo here) {
     return OutcomeResponses.createdWithoutETag(
-        packs.make(callers.tenantUser(partnership), target()),
+        packs.make(user(), target()),
         here,
         view -> Integer.toString(view.packs().size()),
         PacksResponse::of);
@@ -56,7 +52,7 @@ public abstract class AbstractPacksResource {
   @Heavy
   public PackResponse get(@PathParam("number") int number) {
     return packs
-        .view(callers.tenantUser(partnership), target(), number)
+        .view(user(), target(), number)
         .map(PackResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -68,8 +64,7 @@ public abstract class AbstractPacksResource {
   @MaxBodySize(PackNoteRequestHandler.MAX_BODY_BYTES)
   @Heavy
   public PackResponse note(@PathParam("number") int number, JsonRequest json) {
-    return PackNoteRequestHandler.save(
-        packs, callers.tenantUser(partnership), target(), number, json);
+    return PackNoteRequestHandler.save(packs, user(), target(), number, json);
   }
 
   /** Requests generation of the PDF. */
@@ -78,7 +73,7 @@ public abstract class AbstractPacksResource {
   @Heavy
   public PackResponse requestPdf(@PathParam("number") int number) {
     return packs
-        .requestPdf(callers.tenantUser(partnership), target(), number)
+        .requestPdf(user(), target(), number)
         .map(PackResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -89,7 +84,7 @@ public abstract class AbstractPacksResource {
   @Produces(MediaType.WILDCARD)
   public Response downloadPdf(@PathParam("number") int number) {
     return packs
-        .open(callers.tenantUser(partnership), target(), number)
+        .open(user(), target(), number)
         .map(DownloadResponses::pack)
         .orElseThrow(ProblemException::notFound);
   }

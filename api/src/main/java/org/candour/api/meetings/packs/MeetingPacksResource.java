@@ -63,15 +63,11 @@ public class MeetingPacksResource extends AbstractPacksResource {
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        packs.send(callers.tenantUser(partnership), target(), command, options),
-        Response.Status.OK,
-        this::response);
+        packs.send(user(), target(), command, options), Response.Status.OK, this::response);
   }
 
   private PackDispatch requireDispatch() {
-    return packs
-        .dispatch(callers.tenantUser(partnership), target())
-        .orElseThrow(ProblemException::notFound);
+    return packs.dispatch(user(), target()).orElseThrow(ProblemException::notFound);
   }
 
   private PackDispatchResponse response(PackDispatch dispatch) {

@@ -12,8 +12,6 @@ import org.candour.application.meetings.packs.PackTarget;
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
 public class ReviewPacksResource extends AbstractPacksResource {
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("review")
   String review = "";

@@ -6,20 +6,19 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MailCommand;
+import org.candour.application.messaging.mail.MailService;
 
 /**
  * REST endpoint for email preferences and undelivered emails. Its commands accept no command
@@ -28,49 +27,35 @@ import org.candour.application.common.command.MailCommand;
 @Path("partnerships/{partnership}/mail")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class MailResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class MailResource extends AbstractResource {
+  @Inject MailService mailService;
 
   /** Returns the caller's preferences and, for the business unit, the undelivered emails. */
   @GET
-  public MailResponse show(@PathParam("partnership") String partnership) {
-    return casework
-        .mail()
-        .view(callers.tenantUser(partnership))
-        .map(MailResponse::of)
-        .orElseThrow(ProblemException::notFound);
+  public MailResponse show() {
+    return mailService.view(user()).map(MailResponse::of).orElseThrow(ProblemException::notFound);
   }
 
   /** Chooses between a daily digest and individual emails. */
   @POST
   @Path("choice")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response choose(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    return execute(partnership, new MailCommand.ChooseMail(json.flag("daily")), json, headers);
+  public Response choose(JsonRequest json, @Context HttpHeaders headers) {
+    return execute(new MailCommand.ChooseMail(json.flag("daily")), json, headers);
   }
 
   /** Retries an undelivered email. */
   @POST
   @Path("again")
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response resend(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    return execute(partnership, new MailCommand.SendAgain(json.text("mail")), json, headers);
+  public Response resend(JsonRequest json, @Context HttpHeaders headers) {
+    return execute(new MailCommand.SendAgain(json.text("mail")), json, headers);
   }
 
-  private Response execute(
-      String partnership, MailCommand command, JsonRequest json, HttpHeaders headers) {
+  private Response execute(MailCommand command, JsonRequest json, HttpHeaders headers) {
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.mail().execute(callers.tenantUser(partnership), command, options),
-        Response.Status.OK,
-        MailResponse::of);
+        mailService.execute(user(), command, options), Response.Status.OK, MailResponse::of);
   }
 }

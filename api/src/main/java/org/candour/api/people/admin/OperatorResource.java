@@ -14,7 +14,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
@@ -33,8 +33,7 @@ import org.candour.http.PublicUrl;
 @Path("operator/partnerships")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class OperatorResource {
-  @Inject ApiCallerResolver callers;
+public class OperatorResource extends AbstractResource {
   @Inject OperatorAccessService operating;
 
   /** Lists all partnerships by name. */
@@ -89,7 +88,7 @@ public class OperatorResource {
   }
 
   private TenantAdminService adminService() {
-    return operating.adminServiceFor(callers.person()).orElseThrow(ProblemException::notFound);
+    return operating.adminServiceFor(account()).orElseThrow(ProblemException::notFound);
   }
 
   private static PartnershipId id(String opened) {

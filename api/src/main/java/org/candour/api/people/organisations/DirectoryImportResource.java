@@ -5,20 +5,19 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
+import org.candour.application.people.organisations.OrganisationService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.eclipse.microprofile.config.Config;
@@ -27,20 +26,19 @@ import org.eclipse.microprofile.config.Config;
 @Path("partnerships/{partnership}/organisations/import")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class DirectoryImportResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class DirectoryImportResource extends AbstractResource {
+  @Inject OrganisationService organisationService;
   @Inject Config config;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response run(@PathParam("partnership") String partnership, JsonRequest json) {
-    TenantUser user = callers.tenantUser(partnership);
+  public Response run(JsonRequest json) {
+    TenantUser user = user();
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     TableImport importer =
-        casework.organisations().importer(user, handOver).orElseThrow(ProblemException::notFound);
+        organisationService.importer(user, handOver).orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
         ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);
   }

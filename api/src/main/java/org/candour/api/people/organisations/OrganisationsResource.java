@@ -6,7 +6,6 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -15,14 +14,13 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.TenantUser;
@@ -35,15 +33,11 @@ import org.eclipse.microprofile.config.Config;
 @Path("partnerships/{partnership}/organisations")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class OrganisationsResource {
+public class OrganisationsResource extends AbstractResource {
   private static final Map<String, Action> ACTIONS = WireCodes.all(Action.class);
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject OrganisationService organisationService;
   @Inject Config config;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** The values of {@code do}. */
   enum Action {
@@ -69,15 +63,13 @@ public class OrganisationsResource {
   @Path("entries")
   @Consumes(MediaType.APPLICATION_JSON)
   public Response record(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
-    callers.caller(partnership);
+    TenantUser user = user();
+    caller();
     OrganisationCommand command = read(json);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.organisations().execute(user, command, options),
-        Response.Status.OK,
-        this::toResponse);
+        organisationService.execute(user, command, options), Response.Status.OK, this::toResponse);
   }
 
   private OrganisationCommand read(JsonRequest json) {
@@ -104,9 +96,6 @@ public class OrganisationsResource {
   }
 
   private DirectoryView open() {
-    return casework
-        .organisations()
-        .view(callers.tenantUser(partnership))
-        .orElseThrow(ProblemException::notFound);
+    return organisationService.view(user()).orElseThrow(ProblemException::notFound);
   }
 }

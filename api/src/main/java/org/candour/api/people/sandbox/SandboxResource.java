@@ -6,7 +6,6 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
@@ -37,14 +36,10 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/sandbox")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class SandboxResource {
+public class SandboxResource extends AbstractResource {
   private static final int WEEK = 7;
 
-  @Inject ApiCallerResolver callers;
   @Inject SandboxService sandboxing;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** Returns the open sandbox as the caller sees it. */
   @GET
@@ -57,7 +52,7 @@ public class SandboxResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.REFERRAL)
   public Response begin(JsonRequest json) {
-    Caller caller = callers.caller(partnership);
+    Caller caller = caller();
     Optional<String> draft = json.optionalText("draft");
     json.validate();
     Outcome<PartnershipId> begun =
@@ -69,7 +64,7 @@ public class SandboxResource {
   @POST
   @Path("closing")
   public Closed close() {
-    if (!sandboxing.close(callers.caller(partnership))) {
+    if (!sandboxing.close(caller())) {
       throw ProblemException.notFound();
     }
     return new Closed(true);
@@ -100,7 +95,7 @@ public class SandboxResource {
     SandboxState state = requireOpenSandbox();
     PersonId plays = json.person("plays");
     json.validate();
-    return sandboxing.actAs(state.sandbox(), callers.person(), plays)
+    return sandboxing.actAs(state.sandbox(), account(), plays)
         ? Response.ok(show()).build()
         : Problems.toResponse(Problems.refused(List.of(unknownPerson()))).build();
   }
@@ -115,8 +110,8 @@ public class SandboxResource {
 
   private SandboxState requireOpenSandbox() {
     return sandboxing
-        .of(callers.caller(partnership).who().partnership())
-        .flatMap(sandboxRow -> sandboxing.enter(sandboxRow.sandbox(), callers.person()))
+        .of(caller().who().partnership())
+        .flatMap(sandboxRow -> sandboxing.enter(sandboxRow.sandbox(), account()))
         .orElseThrow(ProblemException::notFound);
   }
 }

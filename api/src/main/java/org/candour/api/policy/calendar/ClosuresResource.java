@@ -13,14 +13,14 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.LocalDate;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CalendarCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.policy.calendar.ClosureService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -32,18 +32,16 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/closure-days")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ClosuresResource {
+public class ClosuresResource extends AbstractResource {
   private static final int NARRATIVES = 64 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ClosureService closureService;
 
   /** Lists closures and upcoming bank holidays. */
   @GET
-  public ClosuresResponse list(@PathParam("partnership") String partnership) {
-    return casework
-        .closures()
-        .view(callers.tenantUser(partnership))
+  public ClosuresResponse list() {
+    return closureService
+        .view(user())
         .map(ClosuresResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -51,11 +49,8 @@ public class ClosuresResource {
   /** Closes a day or a period. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  public Response close(
-      @PathParam("partnership") String partnership,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    return execute(partnership, readCloseCommand(json), json, headers);
+  public Response close(JsonRequest json, @Context HttpHeaders headers) {
+    return execute(readCloseCommand(json), json, headers);
   }
 
   /** Previews the deadlines that closing these days would move. Nothing is stored. */
@@ -63,11 +58,11 @@ public class ClosuresResource {
   @Path("preview")
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public Response preview(@PathParam("partnership") String partnership, JsonRequest json) {
+  public Response preview(JsonRequest json) {
     CalendarCommand.CloseDays command = readCloseCommand(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.closures().forecastImpact(callers.tenantUser(partnership), command),
+        closureService.forecastImpact(user(), command),
         Response.Status.OK,
         ClosureImpactResponse::of);
   }
@@ -79,11 +74,9 @@ public class ClosuresResource {
   @GET
   @Path("{place}/preview")
   @RateLimited(RateLimit.COMPARISON)
-  public ClosureImpactResponse previewExisting(
-      @PathParam("partnership") String partnership, @PathParam("place") long place) {
-    return casework
-        .closures()
-        .forecastImpact(callers.tenantUser(partnership), place)
+  public ClosureImpactResponse previewExisting(@PathParam("place") long place) {
+    return closureService
+        .forecastImpact(user(), place)
         .map(ClosureImpactResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -95,12 +88,8 @@ public class ClosuresResource {
   @MaxBodySize(NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
   public Response withdraw(
-      @PathParam("partnership") String partnership,
-      @PathParam("place") long place,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
-    return execute(
-        partnership, new CalendarCommand.OpenDays(place, json.narrative("reason")), json, headers);
+      @PathParam("place") long place, JsonRequest json, @Context HttpHeaders headers) {
+    return execute(new CalendarCommand.OpenDays(place, json.narrative("reason")), json, headers);
   }
 
   /**
@@ -112,12 +101,8 @@ public class ClosuresResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVES)
   public Response answerPending(
-      @PathParam("partnership") String partnership,
-      @PathParam("place") long place,
-      JsonRequest json,
-      @Context HttpHeaders headers) {
+      @PathParam("place") long place, JsonRequest json, @Context HttpHeaders headers) {
     return execute(
-        partnership,
         new CalendarCommand.AnswerDays(
             place, json.flag("agrees"), json.optionalNarrative("reason")),
         json,
@@ -130,13 +115,10 @@ public class ClosuresResource {
         from, json.optionalDay("until").orElse(from), json.text("name"));
   }
 
-  private Response execute(
-      String partnership, CalendarCommand command, JsonRequest json, HttpHeaders headers) {
+  private Response execute(CalendarCommand command, JsonRequest json, HttpHeaders headers) {
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.closures().execute(callers.tenantUser(partnership), command, options),
-        Response.Status.OK,
-        ClosuresResponse::of);
+        closureService.execute(user(), command, options), Response.Status.OK, ClosuresResponse::of);
   }
 }

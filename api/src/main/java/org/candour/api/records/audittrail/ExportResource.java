@@ -9,7 +9,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.records.audittrail.CaseExportService;
 import org.candour.http.RateLimit;
@@ -22,32 +22,26 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/cases")
 @Produces("application/zip")
 @RequestScoped
-public class ExportResource {
-  @Inject ApiCallerResolver callers;
+public class ExportResource extends AbstractResource {
   @Inject CaseExportService exports;
 
   /** Exports everything in the case that the caller may see. */
   @GET
   @Path("{reference}/export")
   @RateLimited(RateLimit.EXPORT)
-  public Response export(
-      @PathParam("partnership") String partnership, @PathParam("reference") String reference) {
-    return file(exports.ofCase(callers.caller(partnership).who(), reference));
+  public Response export() {
+    return file(exports.ofCase(caller().who(), reference));
   }
 
   /** Exports the proof of the decision recorded in an entry. */
   @GET
   @Path("{reference}/decisions/{place}/proof")
   @RateLimited(RateLimit.EXPORT)
-  public Response proof(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @PathParam("place") String place) {
+  public Response proof(@PathParam("place") String place) {
     if (!place.matches("[1-9][0-9]{0,8}")) {
       throw ProblemException.notFound();
     }
-    return file(
-        exports.ofDecision(callers.caller(partnership).who(), reference, Long.parseLong(place)));
+    return file(exports.ofDecision(caller().who(), reference, Long.parseLong(place)));
   }
 
   private static Response file(Optional<CaseExportService.Download> file) {

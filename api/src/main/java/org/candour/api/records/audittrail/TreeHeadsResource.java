@@ -4,13 +4,12 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.List;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.application.records.audittrail.TreeHeadSigner;
@@ -24,19 +23,15 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/heads")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class TreeHeadsResource {
-  @Inject ApiCallerResolver callers;
+public class TreeHeadsResource extends AbstractResource {
   @Inject TreeHeadSigner heads;
 
   /** Returns the next heads after the given counter, in order. */
   @GET
-  public Heads after(
-      @PathParam("partnership") String partnership, @QueryParam("after") @Nullable String after) {
+  public Heads after(@QueryParam("after") @Nullable String after) {
     long counter = QueryParams.nonNegative("after", after);
     return new Heads(
-        heads.after(callers.caller(partnership).who().partnership(), counter).stream()
-            .map(Head::of)
-            .toList());
+        heads.after(caller().who().partnership(), counter).stream().map(Head::of).toList());
   }
 
   public record Heads(List<Head> heads) implements JsonResponse {}

@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.ErasureService;
 import org.candour.application.records.erasure.StoredData;
 import org.candour.http.MaxBodySize;
 
@@ -36,22 +36,16 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/erasure")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ErasureResource {
+public class ErasureResource extends AbstractResource {
   private static final String CASE = "cases/{reference}";
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
   private static final int LARGEST_BODY = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject ErasureService erasureService;
 
   @GET
   @Path(CASE)
-  public StoredDataResponse listCase(
-      @PathParam("reference") String reference,
-      @QueryParam("items") @DefaultValue("") String items) {
+  public StoredDataResponse listCase(@QueryParam("items") @DefaultValue("") String items) {
     return list(new ErasureScope.Case(reference), items);
   }
 
@@ -59,8 +53,7 @@ public class ErasureResource {
   @Path(CASE)
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(LARGEST_BODY)
-  public Response eraseInCase(
-      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
+  public Response eraseInCase(JsonRequest json, @Context HttpHeaders headers) {
     return erase(new ErasureScope.Case(reference), json, headers);
   }
 
@@ -98,8 +91,8 @@ public class ErasureResource {
   }
 
   private StoredDataResponse list(ErasureScope scope, String items) {
-    TenantUser user = callers.tenantUser(partnership);
-    StoredData data = casework.erasure().list(user, scope).orElseThrow(ProblemException::notFound);
+    TenantUser user = user();
+    StoredData data = erasureService.list(user, scope).orElseThrow(ProblemException::notFound);
     if (items.isBlank()) {
       return StoredDataResponse.of(data, Optional.empty());
     }
@@ -108,11 +101,11 @@ public class ErasureResource {
       throw InvalidRequestException.of(
           "items", "“items” must be a comma-separated list of ids from this list.");
     }
-    return StoredDataResponse.of(data, casework.erasure().preview(user, scope, selected));
+    return StoredDataResponse.of(data, erasureService.preview(user, scope, selected));
   }
 
   private Response erase(ErasureScope scope, JsonRequest json, HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     Set<String> items = json.texts("items");
     if (items.isEmpty()) {
       json.addError("items", "is missing or empty.", "Send the id of at least one item.");
@@ -123,7 +116,7 @@ public class ErasureResource {
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.erasure().erase(user, scope, command, options),
+        erasureService.erase(user, scope, command, options),
         Response.Status.OK,
         remaining -> StoredDataResponse.of(remaining, Optional.empty()));
   }

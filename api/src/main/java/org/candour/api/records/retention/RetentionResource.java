@@ -13,16 +13,17 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.RetentionCommand;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.retention.RetainedRecordId;
+import org.candour.application.records.retention.RetentionService;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
@@ -30,37 +31,31 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/retention")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class RetentionResource {
+public class RetentionResource extends AbstractResource {
   private static final String CASE = "cases/{reference}";
   private static final String MEETING = "bodies/{body}/meetings/{meeting}";
 
   /** Body size limit in bytes, enough for a narrative reason. */
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject RetentionService retentionService;
+  @Inject HistoryService historyService;
 
   /** Lists the records past their retention period and those on hold. */
   @GET
   public RetentionResponse.ListResponse list() {
-    TenantUser user = callers.tenantUser(partnership);
-    return casework
-        .retention()
+    TenantUser user = user();
+    return retentionService
         .list(user)
         .map(
-            all ->
-                RetentionResponse.ListResponse.of(
-                    all, casework.history().countDueForDisposal(user)))
+            all -> RetentionResponse.ListResponse.of(all, historyService.countDueForDisposal(user)))
         .orElseThrow(ProblemException::notFound);
   }
 
   /** Returns a case's retention status. */
   @GET
   @Path(CASE)
-  public RetentionResponse ofCase(@PathParam("reference") String reference) {
+  public RetentionResponse ofCase() {
     return view(new RetainedRecordId.Case(reference));
   }
 
@@ -69,8 +64,7 @@ public class RetentionResource {
   @Path(CASE + "/entries")
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
-  public Response onCase(
-      @PathParam("reference") String reference, JsonRequest json, @Context HttpHeaders headers) {
+  public Response onCase(JsonRequest json, @Context HttpHeaders headers) {
     return act(new RetainedRecordId.Case(reference), json, headers);
   }
 
@@ -122,20 +116,19 @@ public class RetentionResource {
   }
 
   private RetentionResponse view(RetainedRecordId recordId) {
-    return casework
-        .retention()
-        .view(callers.tenantUser(partnership), recordId)
+    return retentionService
+        .view(user(), recordId)
         .map(RetentionResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
 
   private Response act(RetainedRecordId recordId, JsonRequest json, HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     RetentionCommand command = RetentionCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.retention().execute(user, recordId, command, options),
+        retentionService.execute(user, recordId, command, options),
         Response.Status.OK,
         RetentionResponse::of);
   }

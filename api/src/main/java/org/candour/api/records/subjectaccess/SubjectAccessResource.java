@@ -5,7 +5,6 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
@@ -15,12 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.JsonResponse;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.records.subjectaccess.Bundle;
@@ -29,6 +27,7 @@ import org.candour.application.records.subjectaccess.NameRedactor;
 import org.candour.application.records.subjectaccess.PersonQuery;
 import org.candour.application.records.subjectaccess.RecordId;
 import org.candour.application.records.subjectaccess.Selection;
+import org.candour.application.records.subjectaccess.SubjectAccessService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -37,13 +36,9 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/subject-access")
 @Consumes(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class SubjectAccessResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class SubjectAccessResource extends AbstractResource {
+  @Inject SubjectAccessService subjectAccessService;
   @Inject AttachmentService attachments;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** The files of a selection and the names to suggest for redaction. */
   public record PreviewResponse(
@@ -61,8 +56,7 @@ public class SubjectAccessResource {
   public PersonSearchResponse search(JsonRequest json) {
     TenantUser user = businessUnit();
     int page = json.optionalNumber("page").orElse(1);
-    return casework
-        .subjectAccess()
+    return subjectAccessService
         .search(user, query(json), page)
         .map(PersonSearchResponse::of)
         .orElseThrow(ProblemException::notFound);
@@ -75,8 +69,7 @@ public class SubjectAccessResource {
   @RateLimited(RateLimit.COMPARISON)
   public PreviewResponse preview(JsonRequest json) {
     BundlePreview preview =
-        casework
-            .subjectAccess()
+        subjectAccessService
             .preview(businessUnit(), selection(json))
             .orElseThrow(ProblemException::notFound);
     return new PreviewResponse(
@@ -111,16 +104,15 @@ public class SubjectAccessResource {
   }
 
   private Response download(TenantUser user, Selection selection, List<String> redact) {
-    return casework
-        .subjectAccess()
+    return subjectAccessService
         .bundle(user, selection, redact, attachments)
         .map(DownloadResponses::bundle)
         .orElseThrow(ProblemException::notFound);
   }
 
   private TenantUser businessUnit() {
-    TenantUser user = callers.caller(partnership).who();
-    if (!casework.subjectAccess().isAllowed(user)) {
+    TenantUser user = caller().who();
+    if (!subjectAccessService.isAllowed(user)) {
       throw ProblemException.notFound();
     }
     return user;

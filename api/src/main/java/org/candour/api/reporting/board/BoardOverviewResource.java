@@ -4,15 +4,14 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
@@ -24,21 +23,16 @@ import org.jspecify.annotations.Nullable;
 /** REST endpoint for the partnership overview, its board paper and the review log. */
 @Path("partnerships/{partnership}/overview")
 @RequestScoped
-public class BoardOverviewResource {
+public class BoardOverviewResource extends AbstractResource {
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject BoardOverviewService boardOverviewService;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public BoardOverviewResponse read(@QueryParam("year") @Nullable String year) {
     return BoardOverviewResponse.of(
-        casework
-            .boardOverview()
-            .view(callers.tenantUser(partnership), Optional.ofNullable(year))
+        boardOverviewService
+            .view(user(), Optional.ofNullable(year))
             .orElseThrow(ProblemException::notFound));
   }
 
@@ -75,17 +69,15 @@ public class BoardOverviewResource {
   }
 
   private ReviewLog requireLog(@Nullable String year) {
-    return casework
-        .boardOverview()
-        .log(callers.tenantUser(partnership), Optional.ofNullable(year))
+    return boardOverviewService
+        .log(user(), Optional.ofNullable(year))
         .orElseThrow(ProblemException::notFound);
   }
 
   /** Any purpose gets the safer version, so that a misspelt one discloses nothing. */
   private GeneratedPaper paper(@Nullable String year, @Nullable String purpose) {
-    return casework
-        .boardOverview()
-        .paper(callers.tenantUser(partnership), Optional.ofNullable(year), purpose != null)
+    return boardOverviewService
+        .paper(user(), Optional.ofNullable(year), purpose != null)
         .orElseThrow(ProblemException::notFound);
   }
 }

@@ -9,10 +9,10 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.Years;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.domain.time.LondonTime;
@@ -27,10 +27,9 @@ import org.candour.http.RateLimited;
 @Path("scrutiny/outcomes")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class OutcomesResource {
+public class OutcomesResource extends AbstractResource {
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject ComparisonService comparisonService;
 
   @GET
   @RateLimited(RateLimit.COMPARISON)
@@ -39,15 +38,14 @@ public class OutcomesResource {
       @QueryParam("years") @DefaultValue("") String years,
       @QueryParam("type") @DefaultValue("") String type) {
     Years period =
-        Years.parse(year, years, LondonTime.dayOf(casework.now()))
+        Years.parse(year, years, LondonTime.dayOf(now()))
             .orElseThrow(
                 () ->
                     InvalidRequestException.of(
                         "years",
                         "Ask for 1 to 3 years, ending in this year or one of the 5 before it."));
-    return casework
-        .comparisons()
-        .compare(callers.person(), period, type)
+    return comparisonService
+        .compare(account(), period, type)
         .map(OutcomesResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -69,9 +67,6 @@ public class OutcomesResource {
   }
 
   private GeneratedPaper paper(String type) {
-    return casework
-        .comparisons()
-        .paper(callers.person(), type)
-        .orElseThrow(ProblemException::notFound);
+    return comparisonService.paper(account(), type).orElseThrow(ProblemException::notFound);
   }
 }

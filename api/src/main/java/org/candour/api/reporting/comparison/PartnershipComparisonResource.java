@@ -8,7 +8,7 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.InstantSource;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 @Path("scrutiny")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PartnershipComparisonResource {
-  @Inject ApiCallerResolver callers;
+public class PartnershipComparisonResource extends AbstractResource {
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject InstantSource clock;
 
@@ -31,7 +30,7 @@ public class PartnershipComparisonResource {
   @RateLimited(RateLimit.COMPARISON)
   public PartnershipComparisonResponse compare(
       @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
-    PersonId person = callers.person();
+    PersonId person = account();
     if (!scrutiny.scrutineer(person)) {
       throw ProblemException.notFound();
     }

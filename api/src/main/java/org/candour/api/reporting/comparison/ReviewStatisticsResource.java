@@ -4,12 +4,11 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.InstantSource;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
@@ -21,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/scrutiny")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ReviewStatisticsResource {
-  @Inject ApiCallerResolver callers;
+public class ReviewStatisticsResource extends AbstractResource {
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject InstantSource clock;
 
@@ -30,15 +28,11 @@ public class ReviewStatisticsResource {
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public ReviewStatisticsResponse reviews(
-      @PathParam("partnership") String partnership,
-      @QueryParam("from") @Nullable String from,
-      @QueryParam("to") @Nullable String to) {
+      @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
     InclusiveDateRange period = ReportingPeriodParser.of(from, to, clock.instant());
     return ReviewStatisticsResponse.of(
         period.from(),
         period.to(),
-        scrutiny
-            .reviews(callers.caller(partnership).who(), period)
-            .orElseThrow(ProblemException::notFound));
+        scrutiny.reviews(caller().who(), period).orElseThrow(ProblemException::notFound));
   }
 }

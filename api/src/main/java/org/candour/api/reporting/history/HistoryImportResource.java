@@ -9,17 +9,17 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.imports.ImportRequest;
 import org.candour.api.common.imports.ImportResponse;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.imports.TableImport;
 import org.candour.application.reporting.history.HistoryContents;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 
@@ -27,22 +27,18 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/history/import/{contents}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class HistoryImportResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class HistoryImportResource extends AbstractResource {
+  @Inject HistoryService historyService;
 
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response run(
-      @PathParam("partnership") String partnership,
-      @PathParam("contents") String contents,
-      JsonRequest json) {
-    TenantUser user = callers.tenantUser(partnership);
+  public Response run(@PathParam("contents") String contents, JsonRequest json) {
+    TenantUser user = user();
     TableImport importer =
         HistoryContents.of(contents)
-            .flatMap(known -> casework.history().importer(user, known))
+            .flatMap(known -> historyService.importer(user, known))
             .orElseThrow(ProblemException::notFound);
     return OutcomeResponses.withoutETag(
         ImportRequest.read(json).run(importer), Response.Status.OK, ImportResponse::of);

@@ -15,18 +15,18 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.http.MaxBodySize;
 import org.jspecify.annotations.Nullable;
 
@@ -34,15 +34,11 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/history")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class HistoryResource {
+public class HistoryResource extends AbstractResource {
   /** Enough for a narrative reason. */
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject HistoryService historyService;
 
   @GET
   public PastReviewResponse.ListResponse list(
@@ -51,9 +47,8 @@ public class HistoryResource {
     if (!disposal.matches("|due")) {
       throw InvalidRequestException.of("disposal", "“disposal” must be due, or left out.");
     }
-    return casework
-        .history()
-        .list(callers.tenantUser(partnership), disposal.equals("due"), QueryParams.page(page))
+    return historyService
+        .list(user(), disposal.equals("due"), QueryParams.page(page))
         .map(PastReviewResponse.ListResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -61,9 +56,8 @@ public class HistoryResource {
   @GET
   @Path("reviews/{pastReview}")
   public PastReviewResponse read(@PathParam("pastReview") String id) {
-    return casework
-        .history()
-        .view(callers.tenantUser(partnership), id)
+    return historyService
+        .view(user(), id)
         .map(PastReviewResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -77,13 +71,13 @@ public class HistoryResource {
       @QueryParam("pastItem") @Nullable String item,
       JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     HistoryCommand.RemoveHistory command =
         new HistoryCommand.RemoveHistory(
             id, Optional.ofNullable(item), json.optionalNarrative("reason").orElse(""));
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
-    return removed(casework.history().remove(user, command, options));
+    return removed(historyService.remove(user, command, options));
   }
 
   @POST
@@ -91,13 +85,13 @@ public class HistoryResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response removeAll(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     HistoryCommand.RemoveAllHistory command =
         new HistoryCommand.RemoveAllHistory(
             json.number("reviews"), json.optionalNarrative("reason").orElse(""));
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
-    return removed(casework.history().removeAll(user, command, options));
+    return removed(historyService.removeAll(user, command, options));
   }
 
   private static Response removed(Outcome<Integer> outcome) {

@@ -13,16 +13,16 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.PeriodReportCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.document.pdf.GeneratedPaper;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 @Path("partnerships/{partnership}/reports")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PeriodReportsResource {
+public class PeriodReportsResource extends AbstractResource {
 
   private static final String REPORT = "{register}/{period}";
   private static final int MAX_BODY_BYTES = 128 * 1024;
@@ -51,17 +51,12 @@ public class PeriodReportsResource {
                       .max()
                       .orElse(0)));
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject PeriodReportService periodReportService;
   @Inject AttachmentService attachments;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   public PeriodReportsResponse list() {
-    return PeriodReportsResponse.of(
-        casework.periodReports().list(callers.caller(partnership).who()));
+    return PeriodReportsResponse.of(periodReportService.list(caller().who()));
   }
 
   @GET
@@ -69,9 +64,8 @@ public class PeriodReportsResource {
   public PeriodReportResponse read(
       @PathParam("register") String type, @PathParam("period") String period) {
     return PeriodReportResponse.of(
-        casework
-            .periodReports()
-            .view(callers.tenantUser(partnership), new ReportKey(type, period))
+        periodReportService
+            .view(user(), new ReportKey(type, period))
             .orElseThrow(ProblemException::notFound));
   }
 
@@ -82,9 +76,8 @@ public class PeriodReportsResource {
       @PathParam("register") String type,
       @PathParam("period") String period,
       @PathParam("table") String id) {
-    return casework
-        .periodReports()
-        .withSources(callers.tenantUser(partnership), new ReportKey(type, period))
+    return periodReportService
+        .withSources(user(), new ReportKey(type, period))
         .flatMap(report -> report.table(id))
         .map(PeriodReportResponse::table)
         .orElseThrow(ProblemException::notFound);
@@ -100,12 +93,12 @@ public class PeriodReportsResource {
       @PathParam("period") String period,
       JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     PeriodReportCommand command = PeriodReportCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return RESPONSES.toResponse(
-        casework.periodReports().execute(user, new ReportKey(type, period), command, options));
+        periodReportService.execute(user, new ReportKey(type, period), command, options));
   }
 
   @POST
@@ -117,13 +110,11 @@ public class PeriodReportsResource {
       @Context HttpHeaders headers,
       @QueryParam("matchReason") @Nullable String matchReason) {
     return RESPONSES.toResponse(
-        casework
-            .periodReports()
-            .send(
-                callers.caller(partnership).who(),
-                new ReportKey(type, period),
-                attachments,
-                new CommandOptionsParser(headers).sharingFile(matchReason)));
+        periodReportService.send(
+            caller().who(),
+            new ReportKey(type, period),
+            attachments,
+            new CommandOptionsParser(headers).sharingFile(matchReason)));
   }
 
   @GET
@@ -143,9 +134,8 @@ public class PeriodReportsResource {
   }
 
   private GeneratedPaper paper(String type, String period) {
-    return casework
-        .periodReports()
-        .paper(callers.tenantUser(partnership), new ReportKey(type, period))
+    return periodReportService
+        .paper(user(), new ReportKey(type, period))
         .orElseThrow(ProblemException::notFound);
   }
 }

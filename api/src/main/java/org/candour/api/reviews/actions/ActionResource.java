@@ -13,16 +13,16 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.ActionReportCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.actions.ActionService;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.journal.ActionPlanEvent.ActionReported.Progress;
 import org.candour.http.MaxBodySize;
@@ -31,18 +31,11 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/cases/{reference}/actions/{action}")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ActionResource {
+public class ActionResource extends AbstractResource {
   private static final int NARRATIVE = 128 * 1024;
   private static final Map<String, Progress> PROGRESS = WireCodes.all(Progress.class);
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject ActionService actionService;
 
   @PathParam("action")
   String action = "";
@@ -50,7 +43,7 @@ public class ActionResource {
   /** Returns the action's current state. */
   @GET
   public ActionResponse read() {
-    return ActionResponse.of(requireAction(callers.tenantUser(partnership)));
+    return ActionResponse.of(requireAction(user()));
   }
 
   /** Records a progress report from the owner or the business unit. */
@@ -58,7 +51,7 @@ public class ActionResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVE)
   public Response report(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     requireAction(user);
     ActionReportCommand.ReportAction command =
         new ActionReportCommand.ReportAction(
@@ -66,12 +59,12 @@ public class ActionResource {
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.actions().report(user, reference, command, options),
+        actionService.report(user, reference, command, options),
         Response.Status.OK,
         ActionResponse::of);
   }
 
   private ActionView requireAction(TenantUser user) {
-    return casework.actions().view(user, reference, action).orElseThrow(ProblemException::notFound);
+    return actionService.view(user, reference, action).orElseThrow(ProblemException::notFound);
   }
 }

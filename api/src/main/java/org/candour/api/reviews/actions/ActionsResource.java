@@ -5,32 +5,27 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Map;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.WireCodes;
-import org.candour.application.Casework;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.application.reviews.actions.ActionService;
 import org.jspecify.annotations.Nullable;
 
 /** REST endpoint listing actions across all cases. */
 @Path("partnerships/{partnership}/actions")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ActionsResource {
+public class ActionsResource extends AbstractResource {
   private static final Map<String, ActionSearchCriteria.ProgressFilter> WHICH =
       WireCodes.all(ActionSearchCriteria.ProgressFilter.class);
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject ActionService actionService;
 
   /** Returns a page of the actions visible to the caller, soonest due first. */
   @GET
@@ -45,11 +40,9 @@ public class ActionsResource {
           "which", "“which” must be one of " + String.join(", ", WHICH.keySet()) + ".");
     }
     return ActionsResponse.of(
-        casework
-            .actions()
-            .list(
-                callers.caller(partnership).who(),
-                new ActionSearchCriteria(agency, type, WHICH.get(which), text),
-                QueryParams.page(page)));
+        actionService.list(
+            caller().who(),
+            new ActionSearchCriteria(agency, type, WHICH.get(which), text),
+            QueryParams.page(page)));
   }
 }

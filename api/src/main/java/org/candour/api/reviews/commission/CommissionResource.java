@@ -6,7 +6,6 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
@@ -15,15 +14,15 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonAnswerParser;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommissionCommand;
+import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.PathwayQuestion;
@@ -34,18 +33,11 @@ import org.eclipse.microprofile.config.Config;
 @Path("partnerships/{partnership}/cases/{reference}/commission")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class CommissionResource {
+public class CommissionResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+  @Inject CommissionService commissionService;
   @Inject Config config;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @GET
   public CommissionResponse read() {
@@ -68,15 +60,12 @@ public class CommissionResource {
     CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.commissions().execute(view.caseView().caller().who(), reference, command, options),
+        commissionService.execute(view.caseView().caller().who(), reference, command, options),
         Response.Status.OK,
         CommissionResponse::of);
   }
 
   private CommissionView view() {
-    return casework
-        .commissions()
-        .view(callers.tenantUser(partnership), reference)
-        .orElseThrow(ProblemException::notFound);
+    return commissionService.view(user(), reference).orElseThrow(ProblemException::notFound);
   }
 }

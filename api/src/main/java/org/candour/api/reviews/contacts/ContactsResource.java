@@ -10,11 +10,11 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.contacts.ContactLetter;
+import org.candour.application.reviews.contacts.ContactService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 
@@ -23,22 +23,14 @@ import org.candour.http.Heavy;
  */
 @Path("partnerships/{partnership}/cases/{reference}/contacts")
 @RequestScoped
-public class ContactsResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class ContactsResource extends AbstractResource {
+  @Inject ContactService contactService;
 
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public ContactsResponse read() {
-    return casework
-        .contacts()
-        .view(callers.tenantUser(partnership), reference)
+    return contactService
+        .view(user(), reference)
         .map(ContactsResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -50,9 +42,9 @@ public class ContactsResource {
       @PathParam("member") String member,
       @PathParam("letter") String letter,
       @QueryParam("format") @DefaultValue("") String format) {
-    TenantUser user = callers.tenantUser(partnership);
+    TenantUser user = user();
     return ContactLetter.of(letter)
-        .flatMap(kind -> casework.contacts().letter(user, reference, member, kind))
+        .flatMap(kind -> contactService.letter(user, reference, member, kind))
         .map(
             paper ->
                 format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))

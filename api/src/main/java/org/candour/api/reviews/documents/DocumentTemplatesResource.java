@@ -9,9 +9,9 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentTemplate;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
@@ -20,17 +20,12 @@ import org.candour.http.Heavy;
 @Path("partnerships/{partnership}/document-templates")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class DocumentTemplatesResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class DocumentTemplatesResource extends AbstractResource {
+  @Inject DocumentService documentService;
 
   @GET
   public DocumentTemplatesResponse list() {
-    return DocumentTemplatesResponse.of(
-        DocumentTemplate.of(callers.caller(partnership).framework()));
+    return DocumentTemplatesResponse.of(DocumentTemplate.of(caller().framework()));
   }
 
   @GET
@@ -38,9 +33,8 @@ public class DocumentTemplatesResource {
   @Produces(MediaType.WILDCARD)
   @Heavy
   public Response word(@PathParam("type") String type, @PathParam("form") String form) {
-    return casework
-        .documents()
-        .template(callers.tenantUser(partnership), Optional.empty(), type, form)
+    return documentService
+        .template(user(), Optional.empty(), type, form)
         .map(DownloadResponses::word)
         .orElseThrow(ProblemException::notFound);
   }

@@ -12,43 +12,35 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.CommentCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.documents.DocumentService;
 import org.candour.http.MaxBodySize;
 
 /** REST endpoint for the documents of a review and the comments on their drafts. */
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/documents")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ReviewDocumentsResource {
+public class ReviewDocumentsResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject DocumentService documentService;
 
   @PathParam("review")
   String review = "";
 
   @GET
   public ReviewDocumentsResponse list() {
-    return casework
-        .documents()
-        .view(callers.tenantUser(partnership), reference)
+    return documentService
+        .view(user(), reference)
         .filter(view -> view.caseView().assessment().review(review).isPresent())
-        .map(view -> ReviewDocumentsResponse.of(view, review, casework.documents()))
+        .map(view -> ReviewDocumentsResponse.of(view, review, documentService))
         .orElseThrow(ProblemException::notFound);
   }
 
@@ -59,13 +51,13 @@ public class ReviewDocumentsResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(
       @PathParam("document") String document, JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     CommentCommand command = CommentCommandParser.read(json, review, document);
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.documents().execute(user, reference, command, options),
+        documentService.execute(user, reference, command, options),
         Response.Status.OK,
-        view -> ReviewDocumentsResponse.of(view, review, casework.documents()));
+        view -> ReviewDocumentsResponse.of(view, review, documentService));
   }
 }

@@ -8,7 +8,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.util.List;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.application.reviews.publication.PublicationService;
 
@@ -16,8 +16,7 @@ import org.candour.application.reviews.publication.PublicationService;
 @Path("partnerships/{partnership}/bodies/{body}/meetings/{meeting}/public-search")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class MeetingSearchResource {
-  @Inject ApiCallerResolver callers;
+public class MeetingSearchResource extends AbstractResource {
   @Inject PublicationService publications;
 
   /** What was found in the page's text and in each paper. */
@@ -25,12 +24,10 @@ public class MeetingSearchResource {
 
   @GET
   public MeetingSearchResponse get(
-      @PathParam("partnership") String partnership,
-      @PathParam("body") String body,
-      @PathParam("meeting") String meeting) {
+      @PathParam("body") String body, @PathParam("meeting") String meeting) {
     return new MeetingSearchResponse(
         publications
-            .ofMeeting(callers.tenantUser(partnership), body, meeting)
+            .ofMeeting(user(), body, meeting)
             .view()
             .orElseThrow(ProblemException::notFound)
             .search()

@@ -6,12 +6,11 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
@@ -22,17 +21,13 @@ import org.candour.application.reviews.publication.PublicPageService;
 @Path("partnerships/{partnership}/public-page")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PublicPageResource {
-  @Inject ApiCallerResolver callers;
+public class PublicPageResource extends AbstractResource {
   @Inject PublicPageService publicPage;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   public PublicPageResponse read() {
     return publicPage
-        .settings(callers.tenantUser(partnership))
+        .settings(user())
         .map(PublicPageResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -40,7 +35,7 @@ public class PublicPageResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response turn(JsonRequest json) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
     json.validate();
     return OutcomeResponses.withoutETag(

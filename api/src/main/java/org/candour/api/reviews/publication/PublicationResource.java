@@ -6,13 +6,12 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
@@ -28,23 +27,16 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/cases/{reference}/publication")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class PublicationResource {
+public class PublicationResource extends AbstractResource {
   private static final int MAX_BODY_BYTES = 256 * 1024;
 
-  @Inject ApiCallerResolver callers;
   @Inject PublicationService publications;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @GET
   @Heavy
   public PublicationResponse read() {
     return publications
-        .view(callers.tenantUser(partnership), reference)
+        .view(user(), reference)
         .map(PublicationResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -55,7 +47,7 @@ public class PublicationResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
-    Caller caller = callers.caller(partnership);
+    Caller caller = caller();
     PublicationCommand command = PublicationCommandParser.read(json, caller.framework());
     CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();

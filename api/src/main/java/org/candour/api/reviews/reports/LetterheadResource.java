@@ -6,17 +6,15 @@ import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.util.Base64;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.http.Heavy;
@@ -27,22 +25,17 @@ import org.candour.proof.ByteString;
 @Path("partnerships/{partnership}/letterhead")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class LetterheadResource {
+public class LetterheadResource extends AbstractResource {
 
   /** Enough for the largest logo in Base64. */
   private static final int MAX_BODY_BYTES = 1536 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject LetterheadService letterheadService;
 
   @GET
   public LetterheadResponse read() {
-    return casework
-        .letterhead()
-        .find(callers.tenantUser(partnership))
+    return letterheadService
+        .find(user())
         .map(LetterheadResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -52,7 +45,7 @@ public class LetterheadResource {
   @MaxBodySize(MAX_BODY_BYTES)
   @Heavy
   public Response save(JsonRequest json) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     LetterheadService.Update update =
         new LetterheadService.Update(
             json.optionalNarrative("address").orElse(""),
@@ -62,7 +55,7 @@ public class LetterheadResource {
             json.flag("removeLogo"));
     json.validate();
     return OutcomeResponses.withoutETag(
-        casework.letterhead().save(user, update), Response.Status.OK, LetterheadResponse::of);
+        letterheadService.save(user, update), Response.Status.OK, LetterheadResponse::of);
   }
 
   private static Optional<ByteString> decode(String logo, JsonRequest json) {

@@ -12,15 +12,15 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.CommandOptionsParser;
 import org.candour.api.common.filter.OutcomeResponses;
 import org.candour.api.common.json.JsonRequest;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
@@ -31,21 +31,14 @@ import org.candour.http.MaxBodySize;
 @Path("partnerships/{partnership}/cases/{reference}/reviews/{review}/report")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class ReportResource {
+public class ReportResource extends AbstractResource {
 
   private static final OutcomeResponses<ReportView> RESPONSES =
       new OutcomeResponses<>(ReportResponse::of, report -> report.caseView().tag());
 
   private static final int MAX_BODY_BYTES = 128 * 1024;
 
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject ReportService reportService;
 
   @PathParam("review")
   String review = "";
@@ -53,11 +46,7 @@ public class ReportResource {
   @GET
   public Response read() {
     return RESPONSES
-        .ok(
-            casework
-                .reports()
-                .view(callers.tenantUser(partnership), reference, review)
-                .orElseThrow(ProblemException::notFound))
+        .ok(reportService.view(user(), reference, review).orElseThrow(ProblemException::notFound))
         .build();
   }
 
@@ -67,11 +56,11 @@ public class ReportResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = callers.caller(partnership).who();
+    TenantUser user = caller().who();
     ReportCommand command = ReportCommandParser.read(json, review);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();
-    return RESPONSES.toResponse(casework.reports().execute(user, reference, command, options));
+    return RESPONSES.toResponse(reportService.execute(user, reference, command, options));
   }
 
   @GET
@@ -91,9 +80,6 @@ public class ReportResource {
   }
 
   private GeneratedPaper paper() {
-    return casework
-        .reports()
-        .paper(callers.tenantUser(partnership), reference, review)
-        .orElseThrow(ProblemException::notFound);
+    return reportService.paper(user(), reference, review).orElseThrow(ProblemException::notFound);
   }
 }

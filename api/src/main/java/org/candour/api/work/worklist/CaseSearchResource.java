@@ -5,14 +5,13 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import org.candour.api.cases.CaseSearchResponse;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.json.JsonRequest;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.work.worklist.ListService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 
@@ -20,19 +19,18 @@ import org.candour.http.RateLimited;
 @Path("partnerships/{partnership}/find")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class CaseSearchResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class CaseSearchResource extends AbstractResource {
+  @Inject ListService listService;
 
   /** One page of the cases and meetings that match a reference, name or word. */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
-  public CaseSearchResponse find(@PathParam("partnership") String partnership, JsonRequest json) {
-    TenantUser user = callers.caller(partnership).who();
+  public CaseSearchResponse find(JsonRequest json) {
+    TenantUser user = caller().who();
     String text = json.text("text");
     int page = json.optionalNumber("page").orElse(1);
     json.validate();
-    return CaseSearchResponse.of(casework.lists().search(user, text, page));
+    return CaseSearchResponse.of(listService.search(user, text, page));
   }
 }

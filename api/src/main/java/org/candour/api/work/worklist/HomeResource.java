@@ -4,28 +4,22 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.problem.ProblemException;
-import org.candour.application.Casework;
+import org.candour.application.work.home.HomeService;
 
 /** REST endpoint for the caller's home page. */
 @Path("partnerships/{partnership}/home")
 @Produces(MediaType.APPLICATION_JSON)
 @RequestScoped
-public class HomeResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class HomeResource extends AbstractResource {
+  @Inject HomeService homeService;
 
   /** Returns the caller's role, first tasks, most urgent reviews and meetings ahead. */
   @GET
-  public HomeResponse home(@PathParam("partnership") String partnership) {
-    return casework
-        .home()
-        .view(callers.tenantUser(partnership))
-        .map(HomeResponse::of)
-        .orElseThrow(ProblemException::notFound);
+  public HomeResponse home() {
+    return homeService.view(user()).map(HomeResponse::of).orElseThrow(ProblemException::notFound);
   }
 }

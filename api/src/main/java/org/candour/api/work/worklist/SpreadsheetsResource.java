@@ -5,24 +5,24 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.api.common.filter.ApiCallerResolver;
+import org.candour.api.common.filter.AbstractResource;
 import org.candour.api.common.filter.QueryParams;
 import org.candour.api.common.json.InvalidRequestException;
 import org.candour.api.common.json.WireCodes;
 import org.candour.api.common.problem.ProblemException;
 import org.candour.api.reporting.comparison.ReportingPeriodParser;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.application.reviews.actions.ActionService;
+import org.candour.application.work.worklist.ListService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -31,21 +31,18 @@ import org.jspecify.annotations.Nullable;
 /** REST endpoint that exports whole lists as spreadsheets, without paging. */
 @Path("partnerships/{partnership}/spreadsheets")
 @RequestScoped
-public class SpreadsheetsResource {
-  @Inject ApiCallerResolver callers;
-  @Inject Casework casework;
+public class SpreadsheetsResource extends AbstractResource {
+  @Inject ListService listService;
+  @Inject ActionService actionService;
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject InstantSource clock;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** Exports cases, newest first; {@code text} filters by reference prefix. */
   @GET
   @Path("cases")
   @RateLimited(RateLimit.EXPORT)
   public Response cases(@QueryParam("text") @DefaultValue("") String text) {
-    return DownloadResponses.workbook(casework.lists().casesFile(tenantUser(), text, List.of()));
+    return DownloadResponses.workbook(listService.casesFile(tenantUser(), text, List.of()));
   }
 
   /** Exports deadlines, soonest first. */
@@ -59,7 +56,7 @@ public class SpreadsheetsResource {
         new ListRows.WorkFilter(
             QueryParams.flag("mine", mineParam),
             parseEnum("due", due, ListRows.WorkFilter.Due.class));
-    return DownloadResponses.workbook(casework.lists().dueFile(tenantUser(), wanted));
+    return DownloadResponses.workbook(listService.dueFile(tenantUser(), wanted));
   }
 
   /** Exports the actions arising from reviews. */
@@ -77,7 +74,7 @@ public class SpreadsheetsResource {
             type,
             parseEnum("which", which, ActionSearchCriteria.ProgressFilter.class),
             text);
-    return DownloadResponses.workbook(casework.actions().file(tenantUser(), criteria));
+    return DownloadResponses.workbook(actionService.file(tenantUser(), criteria));
   }
 
   /**
@@ -97,7 +94,7 @@ public class SpreadsheetsResource {
   }
 
   private TenantUser tenantUser() {
-    return callers.caller(partnership).who();
+    return caller().who();
   }
 
   private static <E extends Enum<E>> E parseEnum(String name, String given, Class<E> type) {

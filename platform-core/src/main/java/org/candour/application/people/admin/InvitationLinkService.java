@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.Outcome;
@@ -39,7 +38,7 @@ public class InvitationLinkService {
   private final InitialAppointmentService initialAppointments;
   private final RecurringDutyProjector recurringDuties;
   private final ServiceOperators operators;
-  private final Casework casework;
+  private final InvitationAcceptance invitationAcceptance;
   private final InstantSource clock;
 
   @Inject
@@ -48,13 +47,13 @@ public class InvitationLinkService {
       InitialAppointmentService initialAppointments,
       RecurringDutyProjector projector,
       ServiceOperators operators,
-      Casework casework,
+      InvitationAcceptance invitationAcceptance,
       InstantSource clock) {
     this.store = store;
     this.initialAppointments = initialAppointments;
     this.recurringDuties = projector;
     this.operators = operators;
-    this.casework = casework;
+    this.invitationAcceptance = invitationAcceptance;
     this.clock = clock;
   }
 
@@ -200,14 +199,14 @@ public class InvitationLinkService {
   private Optional<InvitationAcceptance.Found> findInvitee(
       PartnershipId partnership, Secret secret) {
     return isPersonLink(partnership, secret)
-        ? casework.invitationAcceptance().find(partnership, secret)
+        ? invitationAcceptance.find(partnership, secret)
         : Optional.empty();
   }
 
   private Optional<InvitationAcceptance.Found> findInvitee(
       TenantUser user, AccountProfile profile, Secret secret) {
     return isPersonLink(user.partnership(), secret)
-        ? casework.invitationAcceptance().find(user, profile, secret)
+        ? invitationAcceptance.find(user, profile, secret)
         : Optional.empty();
   }
 
@@ -309,7 +308,7 @@ public class InvitationLinkService {
                 return InvitationDetails.unusable(Standing.IN);
               }
               Outcome<InvitationAcceptance.Found> outcome =
-                  casework.invitationAcceptance().acceptInvitation(user, profile, secret);
+                  invitationAcceptance.acceptInvitation(user, profile, secret);
               if (outcome instanceof Outcome.Done<InvitationAcceptance.Found> done) {
                 return toDetails(done.result());
               }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.AppointmentCommand;
 import org.candour.application.common.command.CommandOptions;
@@ -32,8 +32,12 @@ import org.candour.application.common.store.admin.SandboxRepository;
 import org.candour.application.common.store.admin.SandboxRow;
 import org.candour.application.meetings.RecurringDutyProjector;
 import org.candour.application.people.InitialAppointmentService;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.admin.TenantProvisioner;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
+import org.candour.application.records.audittrail.ErasureCleanup;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.domain.form.FieldKind;
@@ -56,7 +60,11 @@ public class SandboxService {
 
   private final Store store;
   private final PolicyTextService texts;
-  private final Casework casework;
+  private final PartnershipService partnershipService;
+  private final DraftService draftService;
+  private final ErasureCleanup erasureCleanup;
+  private final PeopleService peopleService;
+  private final ListService listService;
   private final InitialAppointmentService initialAppointments;
   private final RecurringDutyProjector recurringDuties;
   private final InstantSource clock;
@@ -65,13 +73,21 @@ public class SandboxService {
   public SandboxService(
       Store store,
       PolicyTextService texts,
-      Casework casework,
+      PartnershipService partnershipService,
+      DraftService draftService,
+      ErasureCleanup erasureCleanup,
+      PeopleService peopleService,
+      ListService listService,
       InitialAppointmentService initialAppointments,
       RecurringDutyProjector projector,
       InstantSource clock) {
     this.store = store;
     this.texts = texts;
-    this.casework = casework;
+    this.partnershipService = partnershipService;
+    this.draftService = draftService;
+    this.erasureCleanup = erasureCleanup;
+    this.peopleService = peopleService;
+    this.listService = listService;
     this.initialAppointments = initialAppointments;
     this.recurringDuties = projector;
     this.clock = clock;
@@ -93,7 +109,7 @@ public class SandboxService {
     return begin(
         caller,
         () ->
-            casework.partnerships().frameworks(caller.who()).stream()
+            partnershipService.frameworks(caller.who()).stream()
                 .filter(storedFramework -> storedFramework.version() == version)
                 .findFirst()
                 .map(
@@ -106,7 +122,7 @@ public class SandboxService {
    * Creates a sandbox from the last saved text of a draft, which must have no validation errors.
    */
   public Outcome<PartnershipId> begin(Caller caller, String draft) {
-    return begin(caller, () -> casework.drafts().draft(caller.who(), draft).map(PolicySource::of));
+    return begin(caller, () -> draftService.draft(caller.who(), draft).map(PolicySource::of));
   }
 
   /** The policy text to try and its origin. */
@@ -191,7 +207,7 @@ public class SandboxService {
             .map(SandboxRow::number)
             .orElse(0);
     for (int number = 1; number <= newest; number++) {
-      casework.erasureCleanup().run(SandboxId.of(partnership, number));
+      erasureCleanup.run(SandboxId.of(partnership, number));
     }
     return true;
   }
@@ -216,11 +232,9 @@ public class SandboxService {
             .filter(ask -> ask.kind() == FieldKind.YES_NO)
             .collect(Collectors.toMap(Field::id, ask -> new Value.YesNo(false)));
     for (SandboxCast.Role role : cast.subList(1, cast.size())) {
-      casework
-          .people()
-          .execute(
-              by, new PersonCommand.NamePerson(role.person(), role.name()), CommandOptions.now());
-      casework.people().execute(by, appoint(role, from, nothing), CommandOptions.now());
+      peopleService.execute(
+          by, new PersonCommand.NamePerson(role.person(), role.name()), CommandOptions.now());
+      peopleService.execute(by, appoint(role, from, nothing), CommandOptions.now());
     }
     return runner.person();
   }
@@ -248,9 +262,8 @@ public class SandboxService {
   }
 
   private Optional<PersonId> member(PartnershipId partnership, PersonId account) {
-    return casework
-        .partnerships()
-        .resolveCaller(casework.partnerships().signedIn(partnership, account))
+    return partnershipService
+        .resolveCaller(partnershipService.signedIn(partnership, account))
         .map(caller -> caller.who().person());
   }
 
@@ -313,7 +326,7 @@ public class SandboxService {
   public void advanceToNextDeadline(PartnershipId sandbox, PersonId plays) {
     Instant now = store.inTransactionWithRetry(tx -> Clocks.now(clock, sandbox, tx));
     Duration by =
-        casework.lists().work(new TenantUser(sandbox, plays), false, 1).due().rows().stream()
+        listService.work(new TenantUser(sandbox, plays), false, 1).due().rows().stream()
             .map(ListRows.WorkRow::dueBefore)
             .filter(due -> due.isAfter(now))
             .findFirst()

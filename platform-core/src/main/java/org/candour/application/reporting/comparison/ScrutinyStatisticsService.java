@@ -4,8 +4,9 @@ import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.assurance.scrutiny.ScrutinisedCases;
+import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.cdi.SingletonBean;
 import org.candour.application.common.command.InclusiveDateRange;
 import org.candour.application.common.command.TenantUser;
@@ -22,11 +23,14 @@ import org.candour.engine.scrutiny.ReviewFigures;
  */
 @SingletonBean
 public class ScrutinyStatisticsService {
-  private final Casework casework;
+  private final ScrutinyService scrutinyService;
+  private final PartnershipService partnershipService;
 
   @Inject
-  public ScrutinyStatisticsService(Casework casework) {
-    this.casework = casework;
+  public ScrutinyStatisticsService(
+      ScrutinyService scrutinyService, PartnershipService partnershipService) {
+    this.scrutinyService = scrutinyService;
+    this.partnershipService = partnershipService;
   }
 
   /** Returns whether the user is currently a scrutineer of any partnership. */
@@ -41,8 +45,7 @@ public class ScrutinyStatisticsService {
   public List<ReviewComparison> compare(PersonId person, InclusiveDateRange period) {
     List<ReviewComparison> rows = new ArrayList<>();
     for (Caller caller : appointedIn(person)) {
-      casework
-          .scrutiny()
+      scrutinyService
           .cases(caller.who(), period)
           .ifPresent(
               scrutinisedCases ->
@@ -73,8 +76,7 @@ public class ScrutinyStatisticsService {
    * Returns a partnership's individual reviews, or empty unless the user scrutinises or runs it.
    */
   public Optional<List<ReviewFigures>> reviews(TenantUser user, InclusiveDateRange period) {
-    return casework
-        .scrutiny()
+    return scrutinyService
         .cases(user, period)
         .map(scrutinisedCases -> figures(scrutinisedCases, period));
   }
@@ -95,14 +97,12 @@ public class ScrutinyStatisticsService {
   }
 
   private List<Caller> appointedIn(PersonId person) {
-    return casework.partnerships().of(person).stream()
+    return partnershipService.of(person).stream()
         .map(Membership::partnership)
         .flatMap(
             partnership ->
-                casework
-                    .partnerships()
-                    .caller(
-                        casework.partnerships().signedIn(new PartnershipId(partnership), person))
+                partnershipService
+                    .caller(partnershipService.signedIn(new PartnershipId(partnership), person))
                     .stream())
         .filter(Caller::scrutineer)
         .toList();

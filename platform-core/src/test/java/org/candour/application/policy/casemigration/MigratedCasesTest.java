@@ -81,7 +81,11 @@ class MigratedCasesTest {
       ReferenceDataCache cache = new ReferenceDataCache(TEXTS);
       Casework casework = new Casework(store, cache, () -> now);
       return new Service(
-          db, store, casework, new BackgroundWork(casework, store, cache, TEXTS, () -> now));
+          db,
+          store,
+          casework,
+          new BackgroundWork(
+              casework.backgroundWorkTrigger(), casework.moves(), store, cache, TEXTS, () -> now));
     }
 
     void finish() {

@@ -2,24 +2,22 @@ package org.candour.web.assurance.audit;
 
 import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.candour.application.Casework;
+import org.candour.application.assurance.audit.AuditService;
 import org.candour.application.assurance.audit.AuditView;
 import org.candour.application.common.command.AuditCommand;
 import org.candour.application.common.command.CommandOptions;
-import org.candour.application.common.command.TenantUser;
+import org.candour.application.work.home.HomeService;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.audit.AuditFields;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -27,24 +25,14 @@ import org.candour.web.common.form.OutcomePage;
 import org.jspecify.annotations.Nullable;
 
 /** What the controllers of an audit share. */
-public abstract class AbstractAuditController {
+public abstract class AbstractAuditController extends AbstractController {
   static final int REFUSED = 422;
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+  @Inject AuditService auditService;
+  @Inject HomeService homeService;
 
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
-
-  TenantUser user(SecurityContext security) {
-    return PageCallerResolver.tenantUser(partnership, security);
-  }
-
-  AuditView open(SecurityContext security) {
-    return casework.audits().view(user(security), reference).orElseThrow(NotFoundException::new);
+  AuditView open() {
+    return auditService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   /** An agency contact whose only request this is gets no menu. */
@@ -54,8 +42,7 @@ public abstract class AbstractAuditController {
             .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done));
     return frame.agencyContact()
-            && casework
-                .home()
+            && homeService
                 .soleRequest(view.caseView().caller().who())
                 .equals(Optional.of(reference))
         ? frame.withoutNavigation()
@@ -74,7 +61,7 @@ public abstract class AbstractAuditController {
                 EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key())
             .confirmingMatches(form.matchReason());
     return OutcomePage.of(
-        casework.audits().execute(view.caseView().caller().who(), reference, command, options),
+        auditService.execute(view.caseView().caller().who(), reference, command, options),
         done -> PageResponses.redirectTo(next, message),
         onFailure);
   }

@@ -1,6 +1,7 @@
 package org.candour.web.assurance.audit;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -9,11 +10,9 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,12 +40,13 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class AuditController extends AbstractAuditController {
+  @Inject MatterService matterService;
+
   @GET
   public Response show(
       @QueryParam("grade") @DefaultValue("") String grade,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    AuditView view = open(security);
+      @QueryParam("done") @Nullable String done) {
+    AuditView view = open();
     return pages.show(
         view.caseView().isLimited() ? "audit/request.vm" : "audit/audit.vm",
         frame(view, view.caseView().title() + ": audit", List.of(), done),
@@ -56,9 +56,8 @@ public class AuditController extends AbstractAuditController {
   /** Shows every answer to one question, by default the first. */
   @GET
   @Path("answers")
-  public Response answers(
-      @QueryParam("question") @DefaultValue("") String id, @Context SecurityContext security) {
-    AuditView view = open(security);
+  public Response answers(@QueryParam("question") @DefaultValue("") String id) {
+    AuditView view = open();
     AuditQuestion question =
         view.audit().questions().stream()
             .filter(each -> view.readsAll() && (id.isEmpty() || each.id().equals(id)))
@@ -72,9 +71,8 @@ public class AuditController extends AbstractAuditController {
 
   @GET
   @Path("questions")
-  public Response questions(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    AuditView view = openAsLead(security);
+  public Response questions(@QueryParam("done") @Nullable String done) {
+    AuditView view = openAsLead();
     return view.audit().isSent()
         ? PageResponses.redirectTo(AuditUrls.of(view).base())
         : showQuestions(200, view, FormData.empty(), List.of(), done);
@@ -84,9 +82,8 @@ public class AuditController extends AbstractAuditController {
   @POST
   @Path("questions")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveQuestions(
-      MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    AuditView view = openAsLead(security);
+  public Response saveQuestions(MultivaluedMap<String, String> sent) {
+    AuditView view = openAsLead();
     FormData form = new FormData(sent);
     List<FieldError> errors = AuditQuestionsPage.validate(view, form);
     if (!errors.isEmpty()) {
@@ -122,14 +119,14 @@ public class AuditController extends AbstractAuditController {
       int status, AuditView view, FormData form, List<FieldError> errors, @Nullable String done) {
     TenantUser user = view.caseView().caller().who();
     List<Question.Pick> earlier =
-        casework.matters().registers(user).stream()
+        matterService.registers(user).stream()
             .map(MatterService.Summary::type)
             .filter(
                 type ->
                     type.audit()
                         .filter(rules -> rules.scope() == view.audit().rules().scope())
                         .isPresent())
-            .flatMap(type -> casework.matters().register(user, type.id()).stream())
+            .flatMap(type -> matterService.register(user, type.id()).stream())
             .flatMap(register -> register.matters().stream())
             .filter(matter -> !matter.reference().equals(reference))
             .map(
@@ -149,10 +146,8 @@ public class AuditController extends AbstractAuditController {
   @GET
   @Path("subjects/{subject}")
   public Response subject(
-      @PathParam("subject") String subject,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    AuditView view = openAsLead(security);
+      @PathParam("subject") String subject, @QueryParam("done") @Nullable String done) {
+    AuditView view = openAsLead();
     FormData stored =
         subject.equals(AuditUrls.NEW)
             ? FormData.empty()
@@ -164,10 +159,8 @@ public class AuditController extends AbstractAuditController {
   @POST
   @Path("subjects/{subject}")
   public Response saveSubject(
-      @PathParam("subject") String subject,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    AuditView view = openAsLead(security);
+      @PathParam("subject") String subject, MultivaluedMap<String, String> sent) {
+    AuditView view = openAsLead();
     FormData form = new FormData(sent);
     DateInput born = DateInput.read(AuditFields.BORN, form);
     if (born.errors().isPresent()) {
@@ -212,8 +205,8 @@ public class AuditController extends AbstractAuditController {
         AuditSubjectPage.of(view, subject, form, errors));
   }
 
-  private AuditView openAsLead(SecurityContext security) {
-    return Optional.of(open(security)).filter(AuditView::lead).orElseThrow(NotFoundException::new);
+  private AuditView openAsLead() {
+    return Optional.of(open()).filter(AuditView::lead).orElseThrow(NotFoundException::new);
   }
 
   /** Shows the concerns, and the form for a new one with {@code about} selected. */
@@ -221,20 +214,18 @@ public class AuditController extends AbstractAuditController {
   @Path("concerns")
   public Response concerns(
       @QueryParam("about") @DefaultValue("") String about,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
+      @QueryParam("done") @Nullable String done) {
     MultivaluedMap<String, String> selected = new MultivaluedHashMap<>();
     selected.putSingle(AuditConcernsPage.ABOUT, about);
-    return showConcerns(200, open(security), new FormData(selected), List.of(), done);
+    return showConcerns(200, open(), new FormData(selected), List.of(), done);
   }
 
   /** Raises a concern, or updates the one in the {@code concern} field. */
   @POST
   @Path("concerns")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveConcern(
-      MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    AuditView view = open(security);
+  public Response saveConcern(MultivaluedMap<String, String> sent) {
+    AuditView view = open();
     FormData form = new FormData(sent);
     Optional<Long> place =
         Optional.of(form.text(AuditConcernsPage.CONCERN))

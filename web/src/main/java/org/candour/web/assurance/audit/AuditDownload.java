@@ -5,15 +5,12 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
+import org.candour.application.assurance.audit.AuditService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /**
  * Downloads an audit's results as a spreadsheet. It renders no page, so it is not an MVC
@@ -21,18 +18,14 @@ import org.candour.web.common.PageCallerResolver;
  */
 @Path("p/{partnership}/cases/{reference}/audit/spreadsheet")
 @RequestScoped
-public class AuditDownload {
-  @Inject Casework casework;
+public class AuditDownload extends AbstractController {
+  @Inject AuditService auditService;
 
   @GET
   @RateLimited(RateLimit.EXPORT)
-  public Response download(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    return casework
-        .audits()
-        .spreadsheet(PageCallerResolver.tenantUser(partnership, security), reference)
+  public Response download() {
+    return auditService
+        .spreadsheet(user(), reference)
         .map(DownloadResponses::workbook)
         .orElseThrow(NotFoundException::new);
   }

@@ -8,10 +8,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.assurance.audit.AuditFormView;
@@ -31,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class AuditFormController extends AbstractAuditController {
+
   @GET
   @Path("forms/{agency}/{subject}")
   public Response form(
       @PathParam("agency") String agency,
       @PathParam("subject") String subject,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    return show(200, open(security, agency, subject), false, FormData.empty(), List.of(), done);
+      @QueryParam("done") @Nullable String done) {
+    return show(200, open(agency, subject), false, FormData.empty(), List.of(), done);
   }
 
   /** Sends the form, or saves it and goes where the {@code do} field says. */
@@ -48,9 +46,8 @@ public class AuditFormController extends AbstractAuditController {
   public Response answer(
       @PathParam("agency") String agency,
       @PathParam("subject") String subject,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    AuditFormView view = open(security, agency, subject);
+      MultivaluedMap<String, String> sent) {
+    AuditFormView view = open(agency, subject);
     Audit audit = view.of().audit();
     FormData form = new FormData(sent);
     List<FieldError> errors = AuditFormPage.validate(audit, form);
@@ -83,19 +80,16 @@ public class AuditFormController extends AbstractAuditController {
 
   @GET
   @Path("moderation/{agency}")
-  public Response moderation(
-      @PathParam("agency") String agency, @Context SecurityContext security) {
-    return show(200, openToModerate(security, agency), true, FormData.empty(), List.of(), null);
+  public Response moderation(@PathParam("agency") String agency) {
+    return show(200, openToModerate(agency), true, FormData.empty(), List.of(), null);
   }
 
   @POST
   @Path("moderation/{agency}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response moderate(
-      @PathParam("agency") String agency,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    AuditFormView view = openToModerate(security, agency);
+      @PathParam("agency") String agency, MultivaluedMap<String, String> sent) {
+    AuditFormView view = openToModerate(agency);
     Audit audit = view.of().audit();
     FormData form = new FormData(sent);
     return execute(
@@ -108,15 +102,14 @@ public class AuditFormController extends AbstractAuditController {
             show(status, view, true, form, AuditFormPage.errors(audit, reasons), null));
   }
 
-  private AuditFormView open(SecurityContext security, String agency, String subject) {
-    return casework
-        .audits()
-        .form(user(security), reference, agency, subject)
+  private AuditFormView open(String agency, String subject) {
+    return auditService
+        .form(user(), reference, agency, subject)
         .orElseThrow(NotFoundException::new);
   }
 
-  private AuditFormView openToModerate(SecurityContext security, String agency) {
-    return Optional.of(open(security, agency, AuditSubject.SELF))
+  private AuditFormView openToModerate(String agency) {
+    return Optional.of(open(agency, AuditSubject.SELF))
         .filter(view -> view.of().moderates(view.agency()))
         .orElseThrow(NotFoundException::new);
   }

@@ -6,29 +6,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.assurance.learning.BulletinFiles;
 import org.candour.http.DownloadResponses;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /** Sends a file of a bulletin. */
 @Path("p/{partnership}/learning/shared/{learningItem}/files/{number}")
 @RequestScoped
-public class BulletinFileDownload {
+public class BulletinFileDownload extends AbstractController {
   @Inject BulletinFiles files;
 
   @GET
   public Response download(
-      @PathParam("partnership") String partnership,
-      @PathParam("learningItem") String id,
-      @PathParam("number") String number,
-      @Context SecurityContext security) {
+      @PathParam("learningItem") String id, @PathParam("number") String number) {
     BulletinFiles.Download found =
-        files
-            .find(PageCallerResolver.tenantUser(partnership, security), id, number)
-            .orElseThrow(NotFoundException::new);
+        files.find(user(), id, number).orElseThrow(NotFoundException::new);
     return DownloadResponses.published(
         found.title(), found.file(), out -> files.writeTo(found, out));
   }

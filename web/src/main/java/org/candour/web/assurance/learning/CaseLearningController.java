@@ -9,22 +9,19 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.assurance.learning.CaseLearning;
+import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.cases.CaseView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -39,17 +36,10 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/learning")
 @Controller
 @RequestScoped
-public class CaseLearningController {
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+public class CaseLearningController extends AbstractController {
+  @Inject LearningService learningService;
   @Inject EmailAvailability email;
   @Inject HttpServletRequest request;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   /** The form to show or submit; empty for the tab itself. */
   @QueryParam("form")
@@ -65,9 +55,8 @@ public class CaseLearningController {
   String item = "";
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    CaseLearning learning = open(security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    CaseLearning learning = open();
     return form(learning)
         .map(form -> showForm(200, learning, form, form.initial(), List.of()))
         .orElseGet(() -> tab(learning, FlashMessage.textFor(done)));
@@ -75,8 +64,8 @@ public class CaseLearningController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    CaseLearning learning = open(security);
+  public Response send(MultivaluedMap<String, String> fields) {
+    CaseLearning learning = open();
     return form(learning)
         .map(form -> submit(learning, form, new FormData(fields)))
         .orElseGet(() -> PageResponses.redirectTo(tabUrl(learning), FlashMessage.FORM_UNAVAILABLE));
@@ -96,13 +85,11 @@ public class CaseLearningController {
     List<String> controls =
         form.controls(sent, List.of()).stream().map(LearningFormPage.Control::name).toList();
     return OutcomePage.of(
-        casework
-            .learning()
-            .execute(
-                learning.caseView().caller().who(),
-                reference,
-                form.command(sent),
-                CommandOptionFields.options(sent)),
+        learningService.execute(
+            learning.caseView().caller().who(),
+            reference,
+            form.command(sent),
+            CommandOptionFields.options(sent)),
         after ->
             after.links().isEmpty()
                 ? PageResponses.redirectTo(tabUrl(after), form.done())
@@ -121,11 +108,8 @@ public class CaseLearningController {
                     .toList()));
   }
 
-  private CaseLearning open(SecurityContext security) {
-    return casework
-        .learning()
-        .view(PageCallerResolver.tenantUser(partnership, security), reference)
-        .orElseThrow(NotFoundException::new);
+  private CaseLearning open() {
+    return learningService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   private Optional<LearningForm> form(CaseLearning learning) {
@@ -135,7 +119,7 @@ public class CaseLearningController {
         .flatMap(
             found ->
                 new LearningFormFactory(
-                        casework.learning(),
+                        learningService,
                         learning,
                         found,
                         email.isEnabled(learning.caseView().caller()))

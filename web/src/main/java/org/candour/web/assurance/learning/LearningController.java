@@ -10,23 +10,21 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.assurance.learning.LearningLibrary;
+import org.candour.application.assurance.learning.LearningService;
 import org.candour.application.assurance.learning.SharedLearning;
+import org.candour.application.assurance.learning.SharingService;
 import org.candour.application.common.command.SharingCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.form.TextInput;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -39,32 +37,23 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/learning")
 @Controller
 @RequestScoped
-public class LearningController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class LearningController extends AbstractController {
+  @Inject LearningService learningService;
+  @Inject SharingService sharingService;
   @Inject EmailAvailability email;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   public Response library(
       @QueryParam("theme") @DefaultValue("") String theme,
       @QueryParam("kind") @DefaultValue("") String kind,
       @QueryParam("text") @DefaultValue("") String text,
-      @QueryParam("page") @DefaultValue("") String page,
-      @Context SecurityContext security) {
+      @QueryParam("page") @DefaultValue("") String page) {
     LearningLibrary.Filter filter =
         new LearningLibrary.Filter(
             theme, LearningLibrary.Kind.of(kind), TextInput.singleLine(text).strip());
     LearningLibrary library =
-        casework
-            .learning()
-            .library(
-                user(security),
-                filter,
-                page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1)
+        learningService
+            .library(user(), filter, page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1)
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "learning/library.vm",
@@ -74,30 +63,26 @@ public class LearningController {
 
   @GET
   @Path("shared")
-  public Response list(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list() {
+    Caller caller = caller();
     return pages.show(
         "learning/shared-list.vm",
         Page.of(caller, MenuSection.LEARNING, "Bulletins and events"),
-        SharedListPage.of(caller, casework.sharing().list(caller.who()).orElse(List.of())));
+        SharedListPage.of(caller, sharingService.list(caller.who()).orElse(List.of())));
   }
 
   @GET
   @Path("shared/{learningItem}")
   public Response show(
-      @PathParam("learningItem") String id,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    return page(200, open(id, security), FormData.empty(), List.of(), FlashMessage.textFor(done));
+      @PathParam("learningItem") String id, @QueryParam("done") @Nullable String done) {
+    return page(200, open(id), FormData.empty(), List.of(), FlashMessage.textFor(done));
   }
 
   @POST
   @Path("shared/{learningItem}")
   public Response answer(
-      @PathParam("learningItem") String id,
-      MultivaluedMap<String, String> fields,
-      @Context SecurityContext security) {
-    SharedLearning item = open(id, security);
+      @PathParam("learningItem") String id, MultivaluedMap<String, String> fields) {
+    SharedLearning item = open(id);
     FormData form = new FormData(fields);
     List<FieldError> errors = SharedLearningPage.validate(form);
     if (!errors.isEmpty()) {
@@ -109,7 +94,7 @@ public class LearningController {
             ? FlashMessage.AGENCIES_REMINDED
             : FlashMessage.AGENCIES_NOT_EMAILED;
     return OutcomePage.of(
-        casework.sharing().execute(user(security), command, CommandOptionFields.options(form)),
+        sharingService.execute(user(), command, CommandOptionFields.options(form)),
         after ->
             PageResponses.redirectTo(
                 LearningUrls.shared(item.caller(), id),
@@ -120,8 +105,8 @@ public class LearningController {
             page(status, item, form, reasons.stream().map(SharedLearningPage::error).toList(), ""));
   }
 
-  private SharedLearning open(String id, SecurityContext security) {
-    return casework.sharing().view(user(security), id).orElseThrow(NotFoundException::new);
+  private SharedLearning open(String id) {
+    return sharingService.view(user(), id).orElseThrow(NotFoundException::new);
   }
 
   private Response page(
@@ -135,9 +120,5 @@ public class LearningController {
             .withBanner(banner)
             .failing(!errors.isEmpty()),
         page);
-  }
-
-  private TenantUser user(SecurityContext security) {
-    return PageCallerResolver.tenantUser(partnership, security);
   }
 }

@@ -10,7 +10,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import org.candour.application.Casework;
+import org.candour.application.assurance.learning.SurveyService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
@@ -27,7 +27,7 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @RequestScoped
 @PublicPage
 public class SurveyResource {
-  @Inject Casework casework;
+  @Inject SurveyService surveyService;
   @Inject TemplateRenderer templates;
 
   @PathParam("opened")
@@ -39,7 +39,7 @@ public class SurveyResource {
   @GET
   @RateLimited(RateLimit.SIGN_IN)
   public Response show() {
-    return respond(SurveyPage.of(casework.surveys().open(partnership, secret), FormData.empty()));
+    return respond(SurveyPage.of(surveyService.open(partnership, secret), FormData.empty()));
   }
 
   @POST
@@ -49,8 +49,7 @@ public class SurveyResource {
   public Response reply(MultivaluedMap<String, String> fields) {
     FormData form = new FormData(fields);
     return respond(
-        SurveyPage.of(
-            casework.surveys().reply(partnership, secret, SurveyPage.answers(form)), form));
+        SurveyPage.of(surveyService.reply(partnership, secret, SurveyPage.answers(form)), form));
   }
 
   private Response respond(SurveyPage page) {

@@ -8,24 +8,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.List;
-import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
 import org.candour.application.reporting.comparison.Years;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
-import org.candour.web.common.PageResponses;
 import org.candour.web.reporting.comparison.ComparisonPage;
 import org.candour.web.reporting.comparison.PartnershipComparisonPage;
 import org.candour.web.reporting.comparison.ReportingPeriodChoice;
@@ -35,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 @Path("scrutiny")
 @Controller
 @RequestScoped
-public class ComparisonController {
+public class ComparisonController extends AbstractController {
 
-  @Inject Casework casework;
+  @Inject ComparisonService comparisonService;
+  @Inject ScrutinyAuditService scrutinyAuditService;
   @Inject ScrutinyStatisticsService scrutiny;
-  @Inject PageResponses pages;
   @Inject PageClock clock;
 
   @GET
@@ -47,18 +45,14 @@ public class ComparisonController {
   public Response compare(
       @QueryParam("received") @DefaultValue("") String received,
       @QueryParam("years") @DefaultValue("") String years,
-      @QueryParam("type") @DefaultValue("") String type,
-      @Context SecurityContext security) {
-    PersonId person = PageCallerResolver.person(security);
+      @QueryParam("type") @DefaultValue("") String type) {
+    PersonId person = account();
     Years period = Years.parse(received, years, today()).orElse(Years.standard(today()));
     return pages.show(
         "scrutiny/comparison.vm",
         WorkspaceUrls.page(WorkspaceUrls.COMPARE, "Compare partnerships"),
         ComparisonPage.of(
-            casework
-                .comparisons()
-                .compare(person, period, type)
-                .orElseThrow(NotFoundException::new),
+            comparisonService.compare(person, period, type).orElseThrow(NotFoundException::new),
             scrutiny.scrutineer(person)));
   }
 
@@ -66,10 +60,8 @@ public class ComparisonController {
   @GET
   @Path("concerns")
   @RateLimited(RateLimit.COMPARISON)
-  public Response concerns(
-      @QueryParam("received") @DefaultValue("") String received,
-      @Context SecurityContext security) {
-    PersonId person = PageCallerResolver.person(security);
+  public Response concerns(@QueryParam("received") @DefaultValue("") String received) {
+    PersonId person = account();
     if (!scrutiny.scrutineer(person)) {
       throw new NotFoundException();
     }
@@ -85,12 +77,11 @@ public class ComparisonController {
 
   @GET
   @Path("home")
-  public Response home(@Context SecurityContext security) {
-    List<ScrutinyWorkspace> workspaces = workspaces(security);
+  public Response home() {
+    List<ScrutinyWorkspace> workspaces = workspaces();
     Comparison comparison =
-        casework
-            .comparisons()
-            .compare(PageCallerResolver.person(security), Years.standard(today()), "")
+        comparisonService
+            .compare(account(), Years.standard(today()), "")
             .orElseThrow(NotFoundException::new);
     ScrutinyHomePage page =
         ScrutinyHomePage.of(workspaces, ComparisonPage.of(comparison, false), today());
@@ -100,35 +91,33 @@ public class ComparisonController {
 
   @GET
   @Path("audits")
-  public Response audits(@Context SecurityContext security) {
+  public Response audits() {
     return pages.show(
         "scrutiny/audits.vm",
         WorkspaceUrls.page(WorkspaceUrls.AUDITS, "Audits"),
-        ScrutinyAuditListPage.of(workspaces(security), List.of(), today(), List.of()));
+        ScrutinyAuditListPage.of(workspaces(), List.of(), today(), List.of()));
   }
 
   @GET
   @Path("recommendations")
-  public Response recommendations(@Context SecurityContext security) {
+  public Response recommendations() {
     return pages.show(
         "scrutiny/recommendations.vm",
         WorkspaceUrls.page(WorkspaceUrls.RECOMMENDATIONS, "Recommendations"),
-        ScrutinyAuditListPage.of(workspaces(security), List.of(), today(), List.of()));
+        ScrutinyAuditListPage.of(workspaces(), List.of(), today(), List.of()));
   }
 
   @GET
   @Path("diary")
-  public Response diary(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+  public Response diary(@QueryParam("done") @Nullable String done) {
     return pages.show(
         "scrutiny/diary.vm",
         WorkspaceUrls.page(WorkspaceUrls.DIARY, "Diary").withBanner(FlashMessage.textFor(done)),
-        DiaryPage.of(workspaces(security), today()));
+        DiaryPage.of(workspaces(), today()));
   }
 
-  private List<ScrutinyWorkspace> workspaces(SecurityContext security) {
-    List<ScrutinyWorkspace> workspaces =
-        casework.scrutinyAudits().workspaces(PageCallerResolver.person(security));
+  private List<ScrutinyWorkspace> workspaces() {
+    List<ScrutinyWorkspace> workspaces = scrutinyAuditService.workspaces(account());
     if (workspaces.isEmpty()) {
       throw new NotFoundException();
     }

@@ -7,27 +7,23 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.comparison.Comparison;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.application.reporting.comparison.PartnershipFigures;
 import org.candour.application.reporting.comparison.Years;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.summary.ReviewSummary;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
-import org.candour.web.common.PageResponses;
 
 /**
  * Lists the reviews that the comparison counted in one partnership and that the reader may open.
@@ -35,11 +31,9 @@ import org.candour.web.common.PageResponses;
 @Path("p/{partnership}/scrutiny/decisions")
 @Controller
 @RequestScoped
-public class DecisionsController {
+public class DecisionsController extends AbstractController {
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+  @Inject ComparisonService comparisonService;
   @Inject PageClock clock;
 
   /** View model of the list. */
@@ -50,16 +44,14 @@ public class DecisionsController {
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public Response list(
-      @PathParam("partnership") String partnership,
       @QueryParam("received") @DefaultValue("") String received,
       @QueryParam("years") @DefaultValue("") String years,
       @QueryParam("type") @DefaultValue("") String type,
-      @QueryParam("show") @DefaultValue("") String show,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("show") @DefaultValue("") String show) {
+    Caller caller = caller();
     LocalDate today = LondonTime.dayOf(clock.instant());
     Years period = Years.parse(received, years, today).orElse(Years.standard(today));
-    Optional<Comparison> comparison = casework.comparisons().compare(caller.who(), period, type);
+    Optional<Comparison> comparison = comparisonService.compare(caller.who(), period, type);
     if (!caller.scrutinises()) {
       throw new NotFoundException();
     }

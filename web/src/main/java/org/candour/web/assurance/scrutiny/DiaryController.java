@@ -9,27 +9,24 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.Casework;
+import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyWorkspace;
 import org.candour.application.common.command.ScrutinyAuditCommand;
 import org.candour.domain.journal.ScrutinyAuditEvent;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.DateInput;
 import org.candour.web.common.form.ErrorSummary;
@@ -43,18 +40,14 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/scrutiny/diary")
 @Controller
 @RequestScoped
-public class DiaryController {
+public class DiaryController extends AbstractController {
 
   private static final String ENTRY = "entry";
   private static final String ACTIVITY = "activity";
   private static final String MEETING = "meeting";
   private static final String ON = "on";
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject ScrutinyAuditService scrutinyAuditService;
 
   /** View model of the form. */
   public record DiaryForm(
@@ -67,9 +60,8 @@ public class DiaryController {
       ErrorSummary errors) {}
 
   @GET
-  public Response form(
-      @QueryParam(ENTRY) @DefaultValue("") String place, @Context SecurityContext security) {
-    ScrutinyWorkspace workspace = workspace(security);
+  public Response form(@QueryParam(ENTRY) @DefaultValue("") String place) {
+    ScrutinyWorkspace workspace = workspace();
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>();
     if (!place.isEmpty()) {
       ScrutinyWorkspace.DiaryEntry entry =
@@ -91,8 +83,8 @@ public class DiaryController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    ScrutinyWorkspace workspace = workspace(security);
+  public Response save(MultivaluedMap<String, String> sent) {
+    ScrutinyWorkspace workspace = workspace();
     FormData form = new FormData(sent);
     Optional<Long> place =
         Optional.of(form.text(ENTRY)).filter(text -> text.matches("[0-9]{1,9}")).map(Long::valueOf);
@@ -132,9 +124,8 @@ public class DiaryController {
   private Response execute(
       ScrutinyWorkspace workspace, FormData form, ScrutinyAuditCommand command) {
     return OutcomePage.of(
-        casework
-            .scrutinyAudits()
-            .diary(workspace.caller().who(), command, ScrutinyAuditController.options(form)),
+        scrutinyAuditService.diary(
+            workspace.caller().who(), command, ScrutinyAuditController.options(form)),
         saved -> PageResponses.redirectTo(WorkspaceUrls.DIARY, FlashMessage.RECORDED),
         (status, reasons) ->
             show(
@@ -145,10 +136,9 @@ public class DiaryController {
                     reasons, field -> form.fields().containsKey(field) ? field : "")));
   }
 
-  private ScrutinyWorkspace workspace(SecurityContext security) {
-    return casework
-        .scrutinyAudits()
-        .workspace(PageCallerResolver.tenantUser(partnership, security))
+  private ScrutinyWorkspace workspace() {
+    return scrutinyAuditService
+        .workspace(user())
         .filter(ScrutinyWorkspace::hasDiary)
         .orElseThrow(NotFoundException::new);
   }

@@ -9,20 +9,18 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.assurance.scrutiny.SampleView;
+import org.candour.application.assurance.scrutiny.ScrutinyService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
@@ -38,34 +36,27 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/scrutiny/samples")
 @Controller
 @RequestScoped
-public class SamplesController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class SamplesController extends AbstractController {
+  @Inject ScrutinyService scrutinyService;
   @Inject PageClock clock;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response list(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list() {
+    Caller caller = caller();
     return show(200, form(caller, FormData.empty(), true), List.of());
   }
 
   @POST
   @RateLimited(RateLimit.COMPARISON)
-  public Response draw(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response draw(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     SampleForm form = form(caller, formData, false);
     if (!form.errors().isEmpty()) {
       return show(422, form, form.errors());
     }
     return OutcomePage.of(
-        casework
-            .scrutiny()
-            .draw(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        scrutinyService.draw(caller.who(), form.command(), CommandOptionFields.options(formData)),
         drawn ->
             PageResponses.redirectTo(
                 ScrutinyUrls.sample(caller, drawn.row().place()), FlashMessage.DRAWN),
@@ -77,12 +68,10 @@ public class SamplesController {
   @Path("{place: \\d{1,9}}")
   @RateLimited(RateLimit.COMPARISON)
   public Response showSample(
-      @PathParam("place") long place,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @PathParam("place") long place, @QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     SampleView view =
-        casework.scrutiny().sample(caller.who(), place).orElseThrow(NotFoundException::new);
+        scrutinyService.sample(caller.who(), place).orElseThrow(NotFoundException::new);
     SamplePage page = SamplePage.of(view, caller);
     return pages.show(
         "scrutiny/sample.vm",
@@ -101,7 +90,7 @@ public class SamplesController {
   private Response show(int status, SampleForm form, List<FieldError> wrong) {
     Caller caller = form.caller();
     List<SampleView.Row> rows =
-        casework.scrutiny().samples(caller.who()).orElseThrow(NotFoundException::new);
+        scrutinyService.samples(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "scrutiny/samples.vm",

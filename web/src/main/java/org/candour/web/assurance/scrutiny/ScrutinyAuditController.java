@@ -10,17 +10,14 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.candour.application.Casework;
 import org.candour.application.assurance.scrutiny.EligibleCases;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditService;
 import org.candour.application.assurance.scrutiny.ScrutinyAuditView;
@@ -40,10 +37,10 @@ import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
@@ -58,31 +55,27 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/scrutiny/audits")
 @Controller
 @RequestScoped
-public class ScrutinyAuditController {
+public class ScrutinyAuditController extends AbstractController {
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+  @Inject ScrutinyAuditService scrutinyAuditService;
   @Inject PageClock clock;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response list(@Context SecurityContext security) {
-    return showList(200, user(security), List.of());
+  public Response list() {
+    return showList(200, user(), List.of());
   }
 
   @POST
-  public Response begin(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response begin(MultivaluedMap<String, String> sent) {
     FormData form = new FormData(sent);
     return OutcomePage.of(
         audits()
             .begin(
-                user(security),
+                user(),
                 new ScrutinyAuditCommand.BeginScrutinyAudit(form.text("type")),
                 options(form)),
         audit -> PageResponses.redirectTo(url(audit)),
-        (status, reasons) -> showList(status, user(security), errors(reasons, field -> "")));
+        (status, reasons) -> showList(status, user(), errors(reasons, field -> "")));
   }
 
   private Response showList(int status, TenantUser user, List<FieldError> errors) {
@@ -103,12 +96,8 @@ public class ScrutinyAuditController {
 
   @GET
   @Path("{reference}")
-  public Response audit(
-      @PathParam("reference") String reference,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    ScrutinyAuditView audit =
-        audits().view(user(security), reference).orElseThrow(NotFoundException::new);
+  public Response audit(@QueryParam("done") @Nullable String done) {
+    ScrutinyAuditView audit = audits().view(user(), reference).orElseThrow(NotFoundException::new);
     MultivaluedMap<String, String> defaults = new MultivaluedHashMap<>();
     ComparisonService.concepts(List.of(audit.caller().framework())).stream()
         .limit(1)
@@ -124,12 +113,8 @@ public class ScrutinyAuditController {
   @POST
   @Path("{reference}")
   @RateLimited(RateLimit.COMPARISON)
-  public Response sample(
-      @PathParam("reference") String reference,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    ScrutinyAuditView audit =
-        audits().view(user(security), reference).orElseThrow(NotFoundException::new);
+  public Response sample(MultivaluedMap<String, String> sent) {
+    ScrutinyAuditView audit = audits().view(user(), reference).orElseThrow(NotFoundException::new);
     FormData data = new FormData(sent);
     SampleForm form = new SampleForm(audit.caller(), data, today(), false);
     if (!form.errors().isEmpty()) {
@@ -142,7 +127,7 @@ public class ScrutinyAuditController {
     return OutcomePage.of(
         audits()
             .execute(
-                user(security),
+                user(),
                 reference,
                 new ScrutinyAuditCommand.TakeScrutinySample(
                     draw.frame(), draw.size(), draw.seed(), data.is("blind", "yes")),
@@ -181,12 +166,9 @@ public class ScrutinyAuditController {
   @GET
   @Path("{reference}/worksheets/{place: \\d{1,9}}")
   public Response worksheet(
-      @PathParam("reference") String reference,
-      @PathParam("place") int position,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
+      @PathParam("place") int position, @QueryParam("done") @Nullable String done) {
     Worksheet sheet =
-        audits().worksheet(user(security), reference, position).orElseThrow(NotFoundException::new);
+        audits().worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
     return showWorksheet(
         200,
         sheet,
@@ -200,12 +182,9 @@ public class ScrutinyAuditController {
   @Path("{reference}/worksheets/{place: \\d{1,9}}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response saveWorksheet(
-      @PathParam("reference") String reference,
-      @PathParam("place") int position,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
+      @PathParam("place") int position, MultivaluedMap<String, String> sent) {
     Worksheet sheet =
-        audits().worksheet(user(security), reference, position).orElseThrow(NotFoundException::new);
+        audits().worksheet(user(), reference, position).orElseThrow(NotFoundException::new);
     FormData form = new FormData(sent);
     FormAnswers answers = FormAnswers.read(FormAnswers.ANSWER, WorksheetPage.fields(sheet), form);
     if (!answers.errors().isEmpty()) {
@@ -225,7 +204,7 @@ public class ScrutinyAuditController {
           default -> throw new BadRequestException();
         };
     return OutcomePage.of(
-        audits().execute(user(security), reference, command, options(form)),
+        audits().execute(user(), reference, command, options(form)),
         audit ->
             command instanceof ScrutinyAuditCommand.RecordOwnDecision
                 ? PageResponses.redirectTo(
@@ -267,12 +246,8 @@ public class ScrutinyAuditController {
   @GET
   @Path("{reference}/report")
   public Response report(
-      @PathParam("reference") String reference,
-      @QueryParam("edit") boolean edit,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    ScrutinyReport report =
-        audits().report(user(security), reference).orElseThrow(NotFoundException::new);
+      @QueryParam("edit") boolean edit, @QueryParam("done") @Nullable String done) {
+    ScrutinyReport report = audits().report(user(), reference).orElseThrow(NotFoundException::new);
     return showReport(
         200,
         ScrutinyReportPage.of(report, ScrutinyReportPage.saved(report.audit()), edit, List.of()),
@@ -283,10 +258,7 @@ public class ScrutinyAuditController {
   @POST
   @Path("{reference}/report")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response saveReport(
-      @PathParam("reference") String reference,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
+  public Response saveReport(MultivaluedMap<String, String> sent) {
     FormData form = new FormData(sent);
     long revision =
         form.text("revision").matches("[0-9]{1,9}") ? Long.parseLong(form.text("revision")) : -1;
@@ -304,7 +276,7 @@ public class ScrutinyAuditController {
                     .toList(),
                 revision);
     return OutcomePage.of(
-        audits().execute(user(security), reference, command, options(form)),
+        audits().execute(user(), reference, command, options(form)),
         audit ->
             PageResponses.redirectTo(
                 url(audit) + "/report",
@@ -313,7 +285,7 @@ public class ScrutinyAuditController {
             showReport(
                 status,
                 ScrutinyReportPage.of(
-                    audits().report(user(security), reference).orElseThrow(NotFoundException::new),
+                    audits().report(user(), reference).orElseThrow(NotFoundException::new),
                     form,
                     !submit,
                     errors(
@@ -360,11 +332,7 @@ public class ScrutinyAuditController {
   }
 
   private ScrutinyAuditService audits() {
-    return casework.scrutinyAudits();
-  }
-
-  private TenantUser user(SecurityContext security) {
-    return PageCallerResolver.tenantUser(partnership, security);
+    return scrutinyAuditService;
   }
 
   private LocalDate today() {

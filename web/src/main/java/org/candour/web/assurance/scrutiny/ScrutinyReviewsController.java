@@ -7,11 +7,8 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.List;
 import org.candour.application.common.request.Caller;
@@ -20,31 +17,26 @@ import org.candour.domain.time.LondonTime;
 import org.candour.engine.scrutiny.ReviewFigures;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
-import org.candour.web.common.PageResponses;
 import org.candour.web.reporting.comparison.ReportingPeriodChoice;
 
 /** Lists the reviews behind a partnership's figures. */
 @Path("p/{partnership}/scrutiny")
 @Controller
 @RequestScoped
-public class ScrutinyReviewsController {
+public class ScrutinyReviewsController extends AbstractController {
   @Inject ScrutinyStatisticsService scrutiny;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
   @Inject PageClock clock;
 
   /** Shows the list to the scrutineer or the business unit. */
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public Response reviews(
-      @PathParam("partnership") String partnership,
       @QueryParam("received") @DefaultValue("") String received,
-      @QueryParam("show") @DefaultValue("") String show,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("show") @DefaultValue("") String show) {
+    Caller caller = caller();
     LocalDate today = LondonTime.dayOf(clock.instant());
     ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today);
     List<ReviewFigures> all =

@@ -12,19 +12,19 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriBuilder;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.Caller;
+import org.candour.application.work.home.HomeService;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -40,32 +40,24 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/access")
 @Controller
 @RequestScoped
-public class AccessController {
+public class AccessController extends AbstractController {
   private static final String FORMS =
       "{what: give|refuse|end|conflict|conflict-ended|contact|answers|no-longer}";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject AccessService accessService;
+  @Inject HomeService homeService;
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     return show(200, caller, FormData.empty(), List.of(), FlashMessage.textFor(done));
   }
 
   /** Redirects a GET on a form's action URL to the page, provided that the caller may see it. */
   @GET
   @Path(FORMS)
-  public Response form(@Context UriInfo uriInfo, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@Context UriInfo uriInfo) {
+    Caller caller = caller();
     AccessView view = view(caller);
     return Response.seeOther(
             UriBuilder.fromPath(CaseHeader.url(caller, view.reference()) + "/access")
@@ -77,11 +69,8 @@ public class AccessController {
   /** Handles one submitted form, such as a response to a request or a conflict of interest. */
   @POST
   @Path(FORMS)
-  public Response submit(
-      @PathParam("what") String what,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response submit(@PathParam("what") String what, MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     AccessForm form = new AccessForm(what, formData);
     List<FieldError> errors = form.errors();
@@ -93,7 +82,7 @@ public class AccessController {
     AccessCommand command =
         together ? AccessCommand.AgreeOnAccess.asMemberAgreement(form.command()) : form.command();
     return OutcomePage.of(
-        casework.access().execute(caller.who(), reference, command, options),
+        accessService.execute(caller.who(), reference, command, options),
         done ->
             done.open()
                 ? PageResponses.redirectTo(
@@ -121,10 +110,10 @@ public class AccessController {
             errors,
             caller.inBusinessUnit()
                 ? Optional.empty()
-                : casework.home().contact(caller.who(), reference)));
+                : homeService.contact(caller.who(), reference)));
   }
 
   private AccessView view(Caller caller) {
-    return casework.access().view(caller.who(), reference).orElseThrow(NotFoundException::new);
+    return accessService.view(caller.who(), reference).orElseThrow(NotFoundException::new);
   }
 }

@@ -6,21 +6,18 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.candour.application.Casework;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.request.Caller;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -36,23 +33,17 @@ import org.candour.web.common.form.OutcomePage;
 @Path("p/{partnership}/ask-access")
 @Controller
 @RequestScoped
-public class AccessRequestController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class AccessRequestController extends AbstractController {
+  @Inject AccessService accessService;
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return show(200, callers.requireCaller(partnership, security), FormData.empty(), List.of());
+  public Response form() {
+    return show(200, caller(), FormData.empty(), List.of());
   }
 
   @POST
-  public Response requestAccess(
-      MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response requestAccess(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     List<FieldError> wrong =
         new ArrayList<>(CommandOptionFields.checkLength(AccessRequestPage.REASON, formData));
@@ -67,13 +58,11 @@ public class AccessRequestController {
       return show(422, caller, formData, wrong);
     }
     return OutcomePage.of(
-        casework
-            .access()
-            .requestAccess(
-                caller.who(),
-                formData.text(AccessRequestPage.REFERENCE),
-                formData.text(AccessRequestPage.REASON),
-                CommandOptionFields.options(formData)),
+        accessService.requestAccess(
+            caller.who(),
+            formData.text(AccessRequestPage.REFERENCE),
+            formData.text(AccessRequestPage.REASON),
+            CommandOptionFields.options(formData)),
         asked -> PageResponses.redirectTo(caseListUrl(caller), FlashMessage.ASKED),
         (status, reasons) ->
             show(

@@ -6,20 +6,17 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
@@ -31,27 +28,19 @@ import org.candour.web.common.form.OutcomePage;
 @Path("p/{partnership}/cases/{reference}/conflict")
 @Controller
 @RequestScoped
-public class ConflictController {
+public class ConflictController extends AbstractController {
   private static final String REASON = "reason";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject AccessService accessService;
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return show(200, open(security), FormData.empty(), List.of());
+  public Response form() {
+    return show(200, openCase(), FormData.empty(), List.of());
   }
 
   @POST
-  public Response declare(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    CaseView view = open(security);
+  public Response declare(MultivaluedMap<String, String> sent) {
+    CaseView view = openCase();
     Caller caller = view.caller();
     FormData formData = new FormData(sent);
     List<FieldError> wrong = CommandOptionFields.checkLength(REASON, formData);
@@ -61,16 +50,15 @@ public class ConflictController {
     AccessCommand command =
         new AccessCommand.DeclareConflict(caller.who().person(), formData.text(REASON));
     return OutcomePage.of(
-        casework
-            .access()
-            .execute(caller.who(), reference, command, CommandOptionFields.options(formData)),
+        accessService.execute(
+            caller.who(), reference, command, CommandOptionFields.options(formData)),
         done ->
             PageResponses.redirectTo(
                 AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT),
         (status, reasons) ->
             show(
                 status,
-                open(security),
+                openCase(),
                 formData,
                 reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
@@ -89,9 +77,5 @@ public class ConflictController {
             formData.text(REASON),
             UUID.randomUUID().toString(),
             ErrorSummary.of(wrong)));
-  }
-
-  private CaseView open(SecurityContext security) {
-    return callers.openCase(partnership, reference, security);
   }
 }

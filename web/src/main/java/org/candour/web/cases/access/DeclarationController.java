@@ -8,23 +8,21 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessService;
+import org.candour.application.cases.access.DeclarationService;
 import org.candour.application.common.command.AccessCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -36,18 +34,11 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/declare")
 @Controller
 @RequestScoped
-public class DeclarationController {
+public class DeclarationController extends AbstractController {
   private static final String FIELD = "declarations";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject AccessService accessService;
+  @Inject DeclarationService declarationService;
 
   /** The page to return to afterwards. */
   @QueryParam("next")
@@ -60,14 +51,13 @@ public class DeclarationController {
   String person = "";
 
   @GET
-  public Response form(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, open(security), Set.of(), List.of(), FlashMessage.textFor(done));
+  public Response form(@QueryParam("done") @Nullable String done) {
+    return show(200, openCase(), Set.of(), List.of(), FlashMessage.textFor(done));
   }
 
   @POST
-  public Response declare(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    CaseView view = open(security);
+  public Response declare(MultivaluedMap<String, String> sent) {
+    CaseView view = openCase();
     Caller caller = view.caller();
     FormData formData = new FormData(sent);
     Set<String> declared = Set.copyOf(formData.all(FIELD));
@@ -87,14 +77,13 @@ public class DeclarationController {
     AccessCommand command =
         new AccessCommand.Declare(other.orElse(caller.who().person()), declared);
     return OutcomePage.of(
-        casework
-            .access()
-            .execute(caller.who(), reference, command, CommandOptionFields.options(formData)),
+        accessService.execute(
+            caller.who(), reference, command, CommandOptionFields.options(formData)),
         done -> PageResponses.redirectTo(returnUrl(view), FlashMessage.DECLARED),
         (status, reasons) ->
             show(
                 status,
-                open(security),
+                openCase(),
                 declared,
                 reasons.stream().map(r -> FieldError.of(r, FIELD)).toList(),
                 ""));
@@ -129,14 +118,10 @@ public class DeclarationController {
             .failing(!wrong.isEmpty()),
         DeclarationPage.of(
             view,
-            casework.declarations().names(view.caller().who(), reference).orElse(List.of()),
+            declarationService.names(view.caller().who(), reference).orElse(List.of()),
             other,
             returnUrl(view),
             ticked,
             wrong));
-  }
-
-  private CaseView open(SecurityContext security) {
-    return callers.openCase(partnership, reference, security);
   }
 }

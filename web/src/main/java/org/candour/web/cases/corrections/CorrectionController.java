@@ -10,20 +10,18 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -39,16 +37,8 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/correct")
 @Controller
 @RequestScoped
-public class CorrectionController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class CorrectionController extends AbstractController {
+  @Inject CaseService caseService;
 
   @PathParam("place")
   long place;
@@ -56,11 +46,10 @@ public class CorrectionController {
   @GET
   public Response form(
       @QueryParam("field") @DefaultValue("") String field,
-      @QueryParam("asked") @DefaultValue("") String asked,
-      @Context SecurityContext security) {
+      @QueryParam("asked") @DefaultValue("") String asked) {
     MultivaluedMap<String, String> begun = new MultivaluedHashMap<>();
     begun.putSingle("field", field);
-    CorrectionForm form = form(security, new FormData(begun)).prefilled();
+    CorrectionForm form = form(new FormData(begun)).prefilled();
     String next = form.withdraws() ? "check" : form.hasSelection() ? "value" : "choose";
     return form.hasSelection() || asked.isEmpty()
         ? show(200, next, form, List.of())
@@ -70,9 +59,9 @@ public class CorrectionController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
-    CorrectionForm form = form(security, formData);
+    CorrectionForm form = form(formData);
     Caller caller = form.view().caller();
     List<FieldError> wrong = form.errors();
     FormStage at = FormStage.of(formData, wrong);
@@ -85,15 +74,13 @@ public class CorrectionController {
       return show(428, stage, form, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
-        casework
-            .cases()
-            .execute(
-                caller.who(), reference, form.command(), CommandOptionFields.options(formData)),
+        caseService.execute(
+            caller.who(), reference, form.command(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference) + "/history", FlashMessage.CORRECTED),
         (status, reasons) -> {
-          CorrectionForm now = form(security, formData);
+          CorrectionForm now = form(formData);
           List<FieldError> all = reasons.stream().map(now::errors).toList();
           return show(status, now.withdraws() ? "check" : inputStage(now), now, all);
         });
@@ -111,8 +98,8 @@ public class CorrectionController {
         form.page(wrong));
   }
 
-  private CorrectionForm form(SecurityContext security, FormData formData) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  private CorrectionForm form(FormData formData) {
+    CaseView view = openCase();
     return CorrectionForm.of(view, view.caller(), place, formData)
         .orElseThrow(NotFoundException::new);
   }

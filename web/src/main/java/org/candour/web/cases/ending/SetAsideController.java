@@ -7,19 +7,16 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -35,28 +32,20 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/cases/{reference}/set-aside")
 @Controller
 @RequestScoped
-public class SetAsideController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class SetAsideController extends AbstractController {
+  @Inject CaseService caseService;
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return show(200, FormStage.FORM, form(security, FormData.empty()), List.of());
+  public Response form() {
+    return show(200, FormStage.FORM, form(FormData.empty()), List.of());
   }
 
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
-    SetAsideForm form = form(security, formData);
+    SetAsideForm form = form(formData);
     List<FieldError> wrong = form.errors();
     FormStage stage = FormStage.of(formData, wrong);
     if (stage != FormStage.SEND) {
@@ -66,13 +55,11 @@ public class SetAsideController {
       return show(428, FormStage.FORM, form, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
-        casework
-            .cases()
-            .execute(
-                form.view().caller().who(),
-                reference,
-                form.command(),
-                CommandOptionFields.options(formData)),
+        caseService.execute(
+            form.view().caller().who(),
+            reference,
+            form.command(),
+            CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 CaseHeader.url(view.caller(), view.reference()), FlashMessage.RECORDED),
@@ -80,7 +67,7 @@ public class SetAsideController {
             show(
                 status,
                 FormStage.FORM,
-                form(security, formData),
+                form(formData),
                 reasons.stream().map(SetAsideForm::errors).toList()));
   }
 
@@ -94,8 +81,8 @@ public class SetAsideController {
   }
 
   /** Builds the form. Responds with 404 to users outside the business unit. */
-  private SetAsideForm form(SecurityContext security, FormData formData) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  private SetAsideForm form(FormData formData) {
+    CaseView view = openCase();
     if (!view.caller().inBusinessUnit()) {
       throw new NotFoundException();
     }

@@ -10,22 +10,21 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.FamilyCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.reviews.contacts.ContactService;
 import org.candour.engine.family.FamilyMember;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -38,16 +37,9 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/family")
 @Controller
 @RequestScoped
-public class FamilyController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class FamilyController extends AbstractController {
+  @Inject ContactService contactService;
+  @Inject CaseService caseService;
 
   @GET
   public Response read(
@@ -55,28 +47,21 @@ public class FamilyController {
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("member") @DefaultValue("") String member,
       @QueryParam("page") @DefaultValue("") String page,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
+      @QueryParam("done") @Nullable String done) {
     int number = page.matches("[0-9]{1,6}") ? Integer.parseInt(page) : 1;
     return showFamily(
         "family/family.vm",
         "Family and chronology",
         ReadKind.PAPER,
         new ChronologyFilter(show, agency, member, number),
-        done,
-        security);
+        done);
   }
 
   @GET
   @Path("list")
-  public Response list(@Context SecurityContext security) {
+  public Response list() {
     return showFamily(
-        "family/list.vm",
-        "Family and household",
-        ReadKind.CASE,
-        ChronologyFilter.none(),
-        null,
-        security);
+        "family/list.vm", "Family and household", ReadKind.CASE, ChronologyFilter.none(), null);
   }
 
   /** A user who does not read the case in full goes to its first page, which has their part. */
@@ -85,9 +70,8 @@ public class FamilyController {
       String title,
       ReadKind kind,
       ChronologyFilter filter,
-      @Nullable String done,
-      SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, kind, security);
+      @Nullable String done) {
+    CaseView view = openCase(kind);
     if (view.isLimited() || !view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()));
     }
@@ -97,8 +81,7 @@ public class FamilyController {
         FamilyPage.of(
             view,
             filter,
-            casework
-                .contacts()
+            contactService
                 .view(view.caller().who(), reference)
                 .map(ContactsPage::summary)
                 .orElse("")));
@@ -106,29 +89,27 @@ public class FamilyController {
 
   @GET
   @Path("add")
-  public Response addForm(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+  public Response addForm(@QueryParam("done") @Nullable String done) {
     return showForm(
         200,
-        new FamilyMemberForm(openToChange(security), Optional.empty(), FormData.empty()),
+        new FamilyMemberForm(openToChange(), Optional.empty(), FormData.empty()),
         List.of(),
         done);
   }
 
   @POST
   @Path("add")
-  public Response add(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response add(MultivaluedMap<String, String> sent) {
     FamilyMemberForm form =
-        new FamilyMemberForm(openToChange(security), Optional.empty(), new FormData(sent));
+        new FamilyMemberForm(openToChange(), Optional.empty(), new FormData(sent));
     return save(
         form, form.submitted().is("then", "add") ? "/add" : "", FlashMessage.RELATIVE_ADDED);
   }
 
   @GET
   @Path("members/{member}")
-  public Response changeForm(
-      @PathParam("member") String member, @Context SecurityContext security) {
-    CaseView view = openToChange(security);
+  public Response changeForm(@PathParam("member") String member) {
+    CaseView view = openToChange();
     return showForm(
         200,
         new FamilyMemberForm(view, Optional.of(find(view, member)), FormData.empty()),
@@ -138,11 +119,8 @@ public class FamilyController {
 
   @POST
   @Path("members/{member}")
-  public Response change(
-      @PathParam("member") String member,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    CaseView view = openToChange(security);
+  public Response change(@PathParam("member") String member, MultivaluedMap<String, String> sent) {
+    CaseView view = openToChange();
     return save(
         new FamilyMemberForm(view, Optional.of(find(view, member)), new FormData(sent)),
         "",
@@ -179,18 +157,14 @@ public class FamilyController {
 
   @GET
   @Path("members/{member}/remove")
-  public Response removeForm(
-      @PathParam("member") String member, @Context SecurityContext security) {
-    return showRemoval(200, openToChange(security), member, List.of());
+  public Response removeForm(@PathParam("member") String member) {
+    return showRemoval(200, openToChange(), member, List.of());
   }
 
   @POST
   @Path("members/{member}/remove")
-  public Response remove(
-      @PathParam("member") String member,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    CaseView view = openToChange(security);
+  public Response remove(@PathParam("member") String member, MultivaluedMap<String, String> sent) {
+    CaseView view = openToChange();
     return OutcomePage.of(
         execute(view, new FamilyCommand.RemoveRelative(member), new FormData(sent)),
         removed -> PageResponses.redirectTo(FamilyPage.url(view), FlashMessage.RELATIVE_REMOVED),
@@ -215,13 +189,12 @@ public class FamilyController {
   }
 
   private Outcome<CaseView> execute(CaseView view, CaseCommand command, FormData form) {
-    return casework
-        .cases()
-        .execute(view.caller().who(), reference, command, CommandOptionFields.options(form));
+    return caseService.execute(
+        view.caller().who(), reference, command, CommandOptionFields.options(form));
   }
 
-  private CaseView openToChange(SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  private CaseView openToChange() {
+    CaseView view = openCase();
     if (!FamilyPage.canChange(view)) {
       throw new NotFoundException();
     }

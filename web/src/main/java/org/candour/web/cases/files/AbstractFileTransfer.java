@@ -7,26 +7,21 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.io.IOException;
 import java.io.InputStream;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.http.DownloadResponses;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.jspecify.annotations.Nullable;
 
 /** Base resource that uploads and downloads the files of a case or a meeting. */
-public abstract class AbstractFileTransfer {
+public abstract class AbstractFileTransfer extends AbstractController {
   @Inject AttachmentService attachments;
   @Inject FileUploadHandler uploads;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   abstract AttachmentTarget target();
 
@@ -38,19 +33,16 @@ public abstract class AbstractFileTransfer {
   /** Attaches the uploaded files. */
   @POST
   public Response attach(
-      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable MediaType type,
-      InputStream form,
-      @Context SecurityContext security)
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable MediaType type, InputStream form)
       throws IOException {
-    return uploads.handle(
-        PageCallerResolver.tenantUser(partnership, security), type, form, this::uploadTarget);
+    return uploads.handle(user(), type, form, this::uploadTarget);
   }
 
   @GET
   @Path("{file}")
-  public Response download(@PathParam("file") String file, @Context SecurityContext security) {
+  public Response download(@PathParam("file") String file) {
     return attachments
-        .open(PageCallerResolver.tenantUser(partnership, security), target(), file)
+        .open(user(), target(), file)
         .map(DownloadResponses::file)
         .orElseThrow(NotFoundException::new);
   }

@@ -2,7 +2,6 @@ package org.candour.web.cases.files;
 
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import org.candour.application.cases.files.AttachmentTarget;
 
 /**
@@ -11,8 +10,6 @@ import org.candour.application.cases.files.AttachmentTarget;
 @Path("p/{partnership}/cases/{reference}/files")
 @RequestScoped
 public class CaseFileTransfer extends AbstractFileTransfer {
-  @PathParam("reference")
-  String reference = "";
 
   @Override
   AttachmentTarget target() {

@@ -5,11 +5,8 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class CaseFilesController extends AbstractFilesController {
-  @PathParam("reference")
-  String reference = "";
 
   /**
    * Shows the files. {@code to} preselects what the next upload belongs to, and {@code replaces}
@@ -29,8 +24,7 @@ public class CaseFilesController extends AbstractFilesController {
   public Response show(
       @QueryParam("to") @DefaultValue("") String to,
       @QueryParam("replaces") @DefaultValue("") String replaces,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    return filesPage(new AttachmentTarget.InCase(reference), to, replaces, done, security);
+      @QueryParam("done") @Nullable String done) {
+    return filesPage(new AttachmentTarget.InCase(reference), to, replaces, done);
   }
 }

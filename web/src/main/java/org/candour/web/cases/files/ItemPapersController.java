@@ -7,9 +7,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.jspecify.annotations.Nullable;
@@ -32,13 +30,8 @@ public class ItemPapersController extends AbstractFilesController {
   @GET
   public Response show(
       @QueryParam("replaces") @DefaultValue("") String replaces,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
+      @QueryParam("done") @Nullable String done) {
     return filesPage(
-        new AttachmentTarget.AtMeeting(body, meeting, Optional.of(item)),
-        "",
-        replaces,
-        done,
-        security);
+        new AttachmentTarget.AtMeeting(body, meeting, Optional.of(item)), "", replaces, done);
   }
 }

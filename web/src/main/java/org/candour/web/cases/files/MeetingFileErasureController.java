@@ -6,7 +6,6 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
@@ -20,7 +19,6 @@ import org.candour.application.records.erasure.ErasureScope;
 import org.candour.domain.journal.AttachedFile;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.form.FormData;
 import org.candour.web.records.erasure.AbstractErasureController;
 import org.candour.web.records.erasure.ErasureForm;
@@ -46,11 +44,9 @@ public class MeetingFileErasureController extends AbstractErasureController<File
   long place;
 
   @Override
-  protected FilesView open(SecurityContext security) {
+  protected FilesView open() {
     return attachments
-        .list(
-            PageCallerResolver.tenantUser(partnership, security),
-            new AttachmentTarget.AtMeeting(body, meeting))
+        .list(user(), new AttachmentTarget.AtMeeting(body, meeting))
         .filter(view -> view.caller().inBusinessUnit())
         .orElseThrow(NotFoundException::new);
   }

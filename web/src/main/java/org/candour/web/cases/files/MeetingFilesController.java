@@ -7,9 +7,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +26,7 @@ public class MeetingFilesController extends AbstractFilesController {
   @GET
   public Response show(
       @QueryParam("replaces") @DefaultValue("") String replaces,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    return filesPage(new AttachmentTarget.AtMeeting(body, meeting), "", replaces, done, security);
+      @QueryParam("done") @Nullable String done) {
+    return filesPage(new AttachmentTarget.AtMeeting(body, meeting), "", replaces, done);
   }
 }

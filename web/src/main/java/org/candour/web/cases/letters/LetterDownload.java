@@ -8,14 +8,12 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.cases.letters.LetterKind;
+import org.candour.application.cases.letters.LetterService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /**
  * Downloads a letter as a Word document or PDF. It renders no page, so it is not an MVC controller.
@@ -23,30 +21,18 @@ import org.candour.web.common.PageCallerResolver;
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/letters/{letter: national|agency|referrer}")
 @RequestScoped
-public class LetterDownload {
-  @Inject Casework casework;
+public class LetterDownload extends AbstractController {
+  @Inject LetterService letterService;
 
   @GET
   @Heavy
   public Response letter(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
       @PathParam("review") String review,
       @PathParam("letter") String letter,
       @QueryParam("agency") @DefaultValue("") String agency,
-      @QueryParam("format") @DefaultValue("") String format,
-      @Context SecurityContext security) {
+      @QueryParam("format") @DefaultValue("") String format) {
     return LetterKind.of(letter)
-        .flatMap(
-            kind ->
-                casework
-                    .letters()
-                    .write(
-                        PageCallerResolver.tenantUser(partnership, security),
-                        reference,
-                        review,
-                        kind,
-                        agency))
+        .flatMap(kind -> letterService.write(user(), reference, review, kind, agency))
         .map(
             paper ->
                 format.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper))

@@ -5,33 +5,24 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.letters.LetterService;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 
 /** Lists the letters that can be generated from a case. */
 @Path("p/{partnership}/cases/{reference}/letters")
 @Controller
 @RequestScoped
-public class LettersController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class LettersController extends AbstractController {
+  @Inject LetterService letterService;
 
   @GET
-  public Response letters(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
-    return casework
-        .letters()
+  public Response letters() {
+    CaseView view = openCase();
+    return letterService
         .of(view.caller().who(), reference)
         .map(
             lettersView ->

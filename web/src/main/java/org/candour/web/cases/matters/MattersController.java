@@ -10,14 +10,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.cases.matters.MatterRegister;
+import org.candour.application.cases.matters.MatterService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.PeriodReportTemplate;
 import org.candour.domain.pathway.ReviewType;
@@ -26,11 +24,11 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -45,22 +43,17 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/business")
 @Controller
 @RequestScoped
-public class MattersController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class MattersController extends AbstractController {
+  @Inject MatterService matterService;
   @Inject PageClock clock;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response registers(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response registers() {
+    Caller caller = caller();
     return pages.show(
         "matters/business.vm",
         Page.of(caller, MenuSection.BUSINESS, "Business"),
-        MattersPage.of(caller, casework.matters().registers(caller.who())));
+        MattersPage.of(caller, matterService.registers(caller.who())));
   }
 
   @GET
@@ -68,13 +61,9 @@ public class MattersController {
   public Response register(
       @PathParam("register") String type,
       @QueryParam("which") @DefaultValue("open") String which,
-      @QueryParam("page") @DefaultValue("1") String page,
-      @Context SecurityContext security) {
+      @QueryParam("page") @DefaultValue("1") String page) {
     MatterRegister register =
-        casework
-            .matters()
-            .register(PageCallerResolver.tenantUser(partnership, security), type)
-            .orElseThrow(NotFoundException::new);
+        matterService.register(user(), type).orElseThrow(NotFoundException::new);
     int number = page.matches("[1-9][0-9]{0,5}") ? Integer.parseInt(page) : 1;
     return pages.show(
         "matters/register.vm",
@@ -86,10 +75,8 @@ public class MattersController {
   @GET
   @Path("{register}/open")
   public Response form(
-      @PathParam("register") String id,
-      @QueryParam("period") @DefaultValue("") String period,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @PathParam("register") String id, @QueryParam("period") @DefaultValue("") String period) {
+    Caller caller = caller();
     ReviewType type = type(caller, id);
     return show(200, caller, type, OpenMatterPage.prefilled(type, period), List.of());
   }
@@ -98,11 +85,8 @@ public class MattersController {
   @Path("{register}/open")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
-  public Response open(
-      @PathParam("register") String id,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response open(@PathParam("register") String id, MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     ReviewType type = type(caller, id);
     FormData formData = new FormData(sent);
     FormAnswers answers = FormAnswers.of(type.referral().asks(), formData);
@@ -112,9 +96,8 @@ public class MattersController {
       return show(422, caller, type, formData, wrong);
     }
     return OutcomePage.of(
-        casework
-            .matters()
-            .open(caller.who(), id, answers.values(), CommandOptionFields.options(formData)),
+        matterService.open(
+            caller.who(), id, answers.values(), CommandOptionFields.options(formData)),
         view ->
             PeriodReportTemplate.of(type).isPresent()
                 ? PageResponses.redirectTo(

@@ -7,25 +7,23 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.notes.NoteService;
 import org.candour.application.cases.notes.PrivateNote;
+import org.candour.application.cases.notes.shared.SharedNoteService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.NoteCommand;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -37,26 +35,17 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/notes")
 @Controller
 @RequestScoped
-public class NotesController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class NotesController extends AbstractController {
+  @Inject NoteService noteService;
+  @Inject SharedNoteService sharedNoteService;
 
   /** Lists the notes. The {@code note} parameter selects one for editing. */
   @GET
   public Response notes(
       @QueryParam("note") @DefaultValue("") String note,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
-    return casework
-        .notes()
+      @QueryParam("done") @Nullable String done) {
+    CaseView view = openCase();
+    return noteService
         .list(view.caller().who(), reference)
         .map(notes -> show(200, view, notes, note, FormData.empty(), List.of(), done))
         .orElseGet(() -> PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference())));
@@ -67,11 +56,10 @@ public class NotesController {
    */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response send(MultivaluedMap<String, String> form) {
+    CaseView view = openCase();
     FormData formData = new FormData(form);
-    List<PrivateNote> notes =
-        casework.notes().list(view.caller().who(), reference).orElseGet(List::of);
+    List<PrivateNote> notes = noteService.list(view.caller().who(), reference).orElseGet(List::of);
     if (formData.is("do", "share")) {
       return share(view, notes, formData);
     }
@@ -81,8 +69,7 @@ public class NotesController {
     if (!wrong.isEmpty()) {
       return show(422, view, notes, privateNoteForm.id(), formData, wrong, null);
     }
-    return casework
-        .notes()
+    return noteService
         .save(
             view.caller().who(),
             reference,
@@ -119,7 +106,7 @@ public class NotesController {
             .confirmingMatches(form.matchReason());
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(form.text(SharedNotesPanel.TEXT));
     return OutcomePage.of(
-        casework.sharedNotes().add(view.caller().who(), reference, command, options),
+        sharedNoteService.add(view.caller().who(), reference, command, options),
         updated -> PageResponses.redirectTo(NotesPage.address(view), FlashMessage.NOTE_SHARED),
         (status, reasons) ->
             show(
@@ -152,7 +139,6 @@ public class NotesController {
         CaseHeader.subpage(view, "Notes")
             .failing(!wrong.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        NotesPage.of(
-            view, notes, findNote(notes, note), formData, wrong, LondonTime.dayOf(casework.now())));
+        NotesPage.of(view, notes, findNote(notes, note), formData, wrong, LondonTime.dayOf(now())));
   }
 }

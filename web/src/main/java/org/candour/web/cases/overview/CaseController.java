@@ -8,20 +8,21 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.matters.MatterService;
 import org.candour.application.cases.matters.MatterView;
 import org.candour.application.cases.overview.CaseOverviewService;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.ReadKind;
+import org.candour.application.work.home.HomeService;
+import org.candour.application.work.worklist.ListService;
 import org.candour.web.cases.AgencyRequestCard;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CasePageFactory;
@@ -30,10 +31,10 @@ import org.candour.web.cases.KnownFactsPage;
 import org.candour.web.cases.ManageCasePage;
 import org.candour.web.cases.returns.ReturnsPageBuilder;
 import org.candour.web.cases.returns.ReturnsTab;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
@@ -41,24 +42,19 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}")
 @Controller
 @RequestScoped
-public class CaseController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class CaseController extends AbstractController {
+  @Inject CaseOverviewService caseOverviewService;
+  @Inject ListService listService;
+  @Inject MatterService matterService;
+  @Inject ReturnService returnService;
+  @Inject HomeService homeService;
   @Inject ReturnsTab returnsTab;
 
   @GET
   public Response show(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @QueryParam("done") @Nullable String done,
-      @QueryParam("review") @Nullable String review,
-      @Context SecurityContext security) {
+      @QueryParam("done") @Nullable String done, @QueryParam("review") @Nullable String review) {
     CaseOverviewService.CaseOverview overview =
-        casework
-            .overview()
-            .view(PageCallerResolver.tenantUser(partnership, security), reference)
-            .orElseThrow(NotFoundException::new);
+        caseOverviewService.view(user(), reference).orElseThrow(NotFoundException::new);
     CaseView view = overview.view();
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
@@ -72,7 +68,7 @@ public class CaseController {
         CaseHeader.of(view, "")
             .withDuplicateLink(
                 other ->
-                    casework.lists().cases(caller.who(), other, 1).rows().stream()
+                    listService.cases(caller.who(), other, 1).rows().stream()
                         .anyMatch(row -> row.reference().equals(other)));
     CasePage page =
         new CaseOverviewBuilder(view, head)
@@ -98,7 +94,7 @@ public class CaseController {
                 MatterPage.of(
                     matter,
                     view.caller(),
-                    casework.matters().openableCases(view.caller().who(), matter)));
+                    matterService.openableCases(view.caller().who(), matter)));
   }
 
   /** An agency contact whose only request this is gets no menu. */
@@ -106,7 +102,7 @@ public class CaseController {
     Caller caller = view.caller();
     List<ReturnView> requests =
         AgencyRequestCard.outstanding(view).stream()
-            .flatMap(locator -> casework.returns().view(caller.who(), locator).stream())
+            .flatMap(locator -> returnService.view(caller.who(), locator).stream())
             .toList();
     Page frame =
         Page.of(
@@ -116,10 +112,10 @@ public class CaseController {
             .withBanner(FlashMessage.textFor(done));
     boolean only =
         frame.agencyContact()
-            && casework.home().soleRequest(caller.who()).equals(Optional.of(view.reference()));
+            && homeService.soleRequest(caller.who()).equals(Optional.of(view.reference()));
     Page layout = only ? frame.withoutNavigation() : frame;
     LimitedCasePage page =
-        LimitedCasePage.of(view, requests, casework.home().contact(caller.who(), view.reference()));
+        LimitedCasePage.of(view, requests, homeService.contact(caller.who(), view.reference()));
     return matterPage(view)
         .map(
             matter ->
@@ -130,80 +126,43 @@ public class CaseController {
   /** Shows every step of the case's reviews. */
   @GET
   @Path("steps")
-  public Response steps(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    return showSubpage(
-        partnership,
-        reference,
-        security,
-        "steps",
-        "all tasks",
-        v -> new CasePageFactory(v).steps());
+  public Response steps() {
+    return showSubpage("steps", "all tasks", v -> new CasePageFactory(v).steps());
   }
 
   /** Shows the papers compiled for the case. */
   @GET
   @Path("papers")
-  public Response papers(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    return showSubpage(
-        partnership,
-        reference,
-        security,
-        "papers",
-        "papers",
-        v -> new CasePageFactory(v).steps("/papers"));
+  public Response papers() {
+    return showSubpage("papers", "papers", v -> new CasePageFactory(v).steps("/papers"));
   }
 
   /** Shows the known facts of the case. */
   @GET
   @Path("known")
-  public Response known(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    return showSubpage(
-        partnership, reference, security, "known", "case details", KnownFactsPage::of);
+  public Response known() {
+    return showSubpage("known", "case details", KnownFactsPage::of);
   }
 
   /** Shows the administrative tasks of the case. */
   @GET
   @Path("manage")
-  public Response manage(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    return showSubpage(
-        partnership, reference, security, "manage", "manage case", ManageCasePage::of);
+  public Response manage() {
+    return showSubpage("manage", "manage case", ManageCasePage::of);
   }
 
   /** Redirects to the page where a due task is done, or to its status if it cannot be done yet. */
   @GET
   @Path("task/{review}/{step}")
-  public Response task(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @PathParam("review") String review,
-      @PathParam("step") String step,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response task(@PathParam("review") String review, @PathParam("step") String step) {
+    CaseView view = openCase();
     return view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(new CaseOverviewBuilder(view).taskUrl(review, step))
         : CaseHeader.redirectToDeclarations(view.caller(), view, null);
   }
 
-  private Response showSubpage(
-      String partnership,
-      String reference,
-      SecurityContext security,
-      String template,
-      String title,
-      Function<CaseView, Record> page) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  private Response showSubpage(String template, String title, Function<CaseView, Record> page) {
+    CaseView view = openCase();
     return view.toDeclare().isEmpty()
         ? pages.show(
             "cases/" + template + ".vm",
@@ -214,12 +173,8 @@ public class CaseController {
 
   @GET
   @Path("history")
-  public Response history(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, ReadKind.HISTORY, security);
+  public Response history(@QueryParam("done") @Nullable String done) {
+    CaseView view = openCase(ReadKind.HISTORY);
     Caller caller = view.caller();
     if (!view.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caller, view, done);

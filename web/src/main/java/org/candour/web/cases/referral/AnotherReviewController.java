@@ -8,15 +8,13 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.pathway.ReviewType;
@@ -24,9 +22,9 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -40,21 +38,13 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/cases/{reference}/reviews/open")
 @Controller
 @RequestScoped
-public class AnotherReviewController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class AnotherReviewController extends AbstractController {
+  @Inject CaseService caseService;
   @Inject PageClock clock;
 
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
-
   @GET
-  public Response types(@Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response types() {
+    CaseView view = openCase();
     Caller caller = view.caller();
     ReviewTypeChoicePage page =
         new ReviewTypeChoicePage(
@@ -72,8 +62,8 @@ public class AnotherReviewController {
 
   @GET
   @Path("{type}")
-  public Response form(@PathParam("type") String type, @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response form(@PathParam("type") String type) {
+    CaseView view = openCase();
     return show(200, FormStage.FORM, view.caller(), form(view, type, FormData.empty()), List.of());
   }
 
@@ -82,11 +72,8 @@ public class AnotherReviewController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
-  public Response send(
-      @PathParam("type") String type,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response send(@PathParam("type") String type, MultivaluedMap<String, String> sent) {
+    CaseView view = openCase();
     Caller caller = view.caller();
     FormData formData = new FormData(sent);
     ReferralForm form = form(view, type, formData);
@@ -98,13 +85,11 @@ public class AnotherReviewController {
     }
     Instant sentAt = clock.instant();
     return OutcomePage.of(
-        casework
-            .cases()
-            .execute(
-                caller.who(),
-                reference,
-                form.openReviewCommand(),
-                ReferralDeduplicator.terms(formData, reference + " " + type, sentAt)),
+        caseService.execute(
+            caller.who(),
+            reference,
+            form.openReviewCommand(),
+            ReferralDeduplicator.terms(formData, reference + " " + type, sentAt)),
         caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference),

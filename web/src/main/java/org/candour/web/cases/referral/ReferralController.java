@@ -8,18 +8,17 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.pathway.ReviewType;
 import org.candour.domain.time.LondonTime;
@@ -27,12 +26,12 @@ import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -49,16 +48,14 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/refer")
 @Controller
 @RequestScoped
-public class ReferralController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class ReferralController extends AbstractController {
+  @Inject CaseService caseService;
+  @Inject ListService listService;
   @Inject PageClock clock;
 
   @GET
-  public Response types(
-      @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response types() {
+    Caller caller = caller();
     return pages.show(
         "cases/referral/types.vm",
         Page.of(caller, MenuSection.REFER, "Refer a case"),
@@ -67,11 +64,8 @@ public class ReferralController {
 
   @GET
   @Path("{type}")
-  public Response form(
-      @PathParam("partnership") String partnership,
-      @PathParam("type") String type,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@PathParam("type") String type) {
+    Caller caller = caller();
     return show(200, FormStage.FORM, caller, form(caller, type, FormData.empty()), List.of());
   }
 
@@ -80,12 +74,8 @@ public class ReferralController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.REFERRAL)
   @Path("{type}")
-  public Response send(
-      @PathParam("partnership") String partnership,
-      @PathParam("type") String type,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(@PathParam("type") String type, MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     ReferralForm form = form(caller, type, formData);
     List<FieldError> wrong = new ArrayList<>(form.errors());
@@ -97,10 +87,8 @@ public class ReferralController {
     }
     Instant sentAt = clock.instant();
     return OutcomePage.of(
-        casework
-            .cases()
-            .refer(
-                caller.who(), form.command(), ReferralDeduplicator.terms(formData, type, sentAt)),
+        caseService.refer(
+            caller.who(), form.command(), ReferralDeduplicator.terms(formData, type, sentAt)),
         made ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, made.reference()),
@@ -130,7 +118,7 @@ public class ReferralController {
   private List<ReferralPage.EarlierReferral> earlierReferrals(Caller caller, ReferralForm form) {
     List<Map<String, Value>> relatives =
         form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
-    return casework.lists().referredBefore(caller.who(), form.allFacts(), relatives).stream()
+    return listService.referredBefore(caller.who(), form.allFacts(), relatives).stream()
         .map(
             row ->
                 new ReferralPage.EarlierReferral(

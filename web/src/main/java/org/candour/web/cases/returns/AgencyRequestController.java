@@ -12,7 +12,6 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
@@ -20,19 +19,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import org.candour.application.Casework;
 import org.candour.application.assurance.audit.AuditView;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.returns.RequestReceipt;
 import org.candour.application.cases.returns.Respondents;
+import org.candour.application.cases.returns.ReturnRequestService;
 import org.candour.application.common.command.NewContact;
 import org.candour.application.common.command.ReturnRequestCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -45,23 +47,18 @@ import org.candour.web.people.InvitationLinkPage;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/agencies")
 @Controller
 @RequestScoped
-public class AgencyRequestController {
+public class AgencyRequestController extends AbstractController {
   private static final int REFUSED = 422;
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+  @Inject CaseService caseService;
+  @Inject ReturnRequestService returnRequestService;
+  @Inject OrganisationService organisationService;
+  @Inject AccessService accessService;
   @Inject ReturnsTab tab;
 
   @Context
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest request;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("review")
   String review = "";
@@ -71,8 +68,8 @@ public class AgencyRequestController {
    * outside the business unit see the returns instead.
    */
   @GET
-  public Response form(@Context UriInfo uri, @Context SecurityContext security) {
-    CaseView view = open(security);
+  public Response form(@Context UriInfo uri) {
+    CaseView view = open();
     FormData query = new FormData(uri.getQueryParameters());
     RequestTarget target = target(view, query);
     if (!view.caller().inBusinessUnit() || view.caller().closed()) {
@@ -98,19 +95,19 @@ public class AgencyRequestController {
   /** Requests or chases returns, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    CaseView view = open(security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    CaseView view = open();
     if (!view.caller().inBusinessUnit()) {
       throw new NotFoundException();
     }
     FormData form = new FormData(sent);
     RequestTarget target = target(view, form);
     return form.is("do", "remind") || form.is("do", "add-contact")
-        ? chase(view, target, form, security)
-        : request(view, new AgencyRequestForm(target, view.assessment().facts(), form), security);
+        ? chase(view, target, form)
+        : request(view, new AgencyRequestForm(target, view.assessment().facts(), form));
   }
 
-  private Response request(CaseView view, AgencyRequestForm form, SecurityContext security) {
+  private Response request(CaseView view, AgencyRequestForm form) {
     List<FieldError> errors = form.validate();
     if (!errors.isEmpty()) {
       return showRequest(REFUSED, view, form, errors);
@@ -120,24 +117,20 @@ public class AgencyRequestController {
             showRequest(status, view, form, reasons.stream().map(form::toError).toList());
     if (form.target().step().isEmpty()) {
       return OutcomePage.of(
-          casework
-              .cases()
-              .execute(
-                  view.caller().who(),
-                  reference,
-                  form.toInvolvement(),
-                  CommandOptionFields.options(form.form())),
+          caseService.execute(
+              view.caller().who(),
+              reference,
+              form.toInvolvement(),
+              CommandOptionFields.options(form.form())),
           caseView ->
               PageResponses.redirectTo(
                   CaseHeader.url(view.caller(), reference), FlashMessage.AGENCIES),
           onRefusal);
     }
-    return execute(
-        view, form.toCommand(tab.sendsEmail(view.caller())), form.form(), security, onRefusal);
+    return execute(view, form.toCommand(tab.sendsEmail(view.caller())), form.form(), onRefusal);
   }
 
-  private Response chase(
-      CaseView view, RequestTarget target, FormData form, SecurityContext security) {
+  private Response chase(CaseView view, RequestTarget target, FormData form) {
     Set<String> agencies = target.outstanding();
     if (!form.is("everybody", "yes")) {
       agencies.retainAll(form.all(AgencyRequestForm.AGENCIES));
@@ -173,7 +166,6 @@ public class AgencyRequestController {
         new ReturnRequestCommand.ChaseReturns(
             review, target.stepId(), agencies, contacts, mailServer),
         form,
-        security,
         (status, reasons) ->
             showChase(
                 status,
@@ -197,15 +189,13 @@ public class AgencyRequestController {
       CaseView view,
       ReturnRequestCommand command,
       FormData form,
-      SecurityContext security,
       BiFunction<Integer, List<Reason>, Response> onRefusal) {
     return OutcomePage.of(
-        casework
-            .returnRequests()
-            .execute(view.caller().who(), reference, command, CommandOptionFields.options(form)),
+        returnRequestService.execute(
+            view.caller().who(), reference, command, CommandOptionFields.options(form)),
         receipt ->
             receipt
-                .map(found -> confirm(open(security), command, found))
+                .map(found -> confirm(open(), command, found))
                 .orElseGet(
                     () ->
                         PageResponses.redirectTo(
@@ -226,8 +216,8 @@ public class AgencyRequestController {
         new AgencyOptionsBuilder(
                 view,
                 form.target(),
-                casework.organisations().view(user).orElseThrow(NotFoundException::new),
-                casework.access().contacts(user, reference),
+                organisationService.view(user).orElseThrow(NotFoundException::new),
+                accessService.contacts(user, reference),
                 form.form(),
                 errors)
             .build();
@@ -259,8 +249,7 @@ public class AgencyRequestController {
   }
 
   private Map<String, Respondents> respondents(CaseView view, Set<String> agencies) {
-    Map<String, Respondents> all =
-        casework.returnRequests().respondents(view.caller().who(), reference);
+    Map<String, Respondents> all = returnRequestService.respondents(view.caller().who(), reference);
     return agencies.stream()
         .collect(
             Collectors.toMap(
@@ -272,8 +261,8 @@ public class AgencyRequestController {
         view.assessment().review(review).orElseThrow(NotFoundException::new), form.text("step"));
   }
 
-  private CaseView open(SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  private CaseView open() {
+    CaseView view = openCase();
     if (!view.reads(review)) {
       throw new NotFoundException();
     }

@@ -10,17 +10,15 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.Casework;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReturnCommand;
@@ -31,8 +29,8 @@ import org.candour.domain.form.GroupSubfield;
 import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -47,19 +45,12 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology")
 @Controller
 @RequestScoped
-public class ChronologyController {
+public class ChronologyController extends AbstractController {
   private static final int REFUSED = 422;
 
   private static final int MAX_ATTEMPTS = 4;
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject ReturnService returnService;
 
   @PathParam("review")
   String review = "";
@@ -72,10 +63,8 @@ public class ChronologyController {
 
   @GET
   public Response list(
-      @QueryParam("page") @DefaultValue("1") int page,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    ReturnView view = open(PageCallerResolver.tenantUser(partnership, security));
+      @QueryParam("page") @DefaultValue("1") int page, @QueryParam("done") @Nullable String done) {
+    ReturnView view = open(user());
     return DraftChronology.of(view)
         .filter(draftChronology -> view.sent().isEmpty())
         .map(
@@ -88,8 +77,8 @@ public class ChronologyController {
   /** Shows the form for editing the entry at a position. */
   @GET
   @Path("{place: \\d{1,4}}")
-  public Response entry(@PathParam("place") int place, @Context SecurityContext security) {
-    ReturnView view = open(PageCallerResolver.tenantUser(partnership, security));
+  public Response entry(@PathParam("place") int place) {
+    ReturnView view = open(user());
     return DraftChronology.of(view)
         .filter(
             draftChronology ->
@@ -118,8 +107,8 @@ public class ChronologyController {
   /** Adds, edits or removes an entry, or answers "none", according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
+  public Response write(MultivaluedMap<String, String> form) {
+    TenantUser user = user();
     FormData formData = new FormData(form);
     ReturnView view = open(user);
     Optional<DraftChronology> asked = DraftChronology.of(view);
@@ -186,9 +175,8 @@ public class ChronologyController {
         return show(409, now, 1, "", formData, List.of(entryChangedError()), null);
       }
       outcome =
-          casework
-              .returns()
-              .execute(user, reference, change.apply(now), CommandOptionFields.options(formData));
+          returnService.execute(
+              user, reference, change.apply(now), CommandOptionFields.options(formData));
       if (!(outcome instanceof Outcome.Changed<ReturnLocator>)) {
         break;
       }
@@ -220,8 +208,7 @@ public class ChronologyController {
   }
 
   private ReturnView open(TenantUser user) {
-    return casework
-        .returns()
+    return returnService
         .view(user, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }

@@ -6,19 +6,17 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
-import org.candour.application.Casework;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.domain.criteria.Value;
 import org.candour.domain.form.Field;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 
 /**
@@ -28,24 +26,18 @@ import org.candour.web.common.PageResponses;
 @Path(
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/workbook")
 @RequestScoped
-public class ChronologyDownload {
-  @Inject Casework casework;
+public class ChronologyDownload extends AbstractController {
+  @Inject ReturnService returnService;
 
   @GET
   @Heavy
   public Response workbook(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
       @PathParam("review") String review,
       @PathParam("step") String step,
-      @PathParam("agency") String agency,
-      @Context SecurityContext security) {
+      @PathParam("agency") String agency) {
     ReturnView view =
-        casework
-            .returns()
-            .view(
-                PageCallerResolver.tenantUser(partnership, security),
-                new ReturnLocator(reference, review, step, agency))
+        returnService
+            .view(user(), new ReturnLocator(reference, review, step, agency))
             .orElseThrow(NotFoundException::new);
     return DraftChronology.of(view)
         .map(draftChronology -> file(draftChronology.field(), draftChronology.entries()))

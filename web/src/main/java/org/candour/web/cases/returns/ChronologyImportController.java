@@ -12,18 +12,17 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
@@ -35,17 +34,10 @@ import org.candour.web.common.imports.ImportPage;
     "p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return/{agency}/chronology/sheet")
 @Controller
 @RequestScoped
-public class ChronologyImportController {
+public class ChronologyImportController extends AbstractController {
   private static final String TITLE = "Import a chronology";
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject ReturnService returnService;
 
   @PathParam("review")
   String review = "";
@@ -57,9 +49,9 @@ public class ChronologyImportController {
   String agency = "";
 
   @GET
-  public Response choose(@Context SecurityContext security) {
-    ReturnView view = open(security);
-    return flow(view, security)
+  public Response choose() {
+    ReturnView view = open();
+    return flow(view)
         .filter(flow -> view.sent().isEmpty())
         .map(ImportFlow::start)
         .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
@@ -69,12 +61,9 @@ public class ChronologyImportController {
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response read(
-      MultivaluedMap<String, String> form,
-      @Context HttpServletRequest http,
-      @Context SecurityContext security) {
-    ReturnView view = open(security);
-    return flow(view, security)
+  public Response read(MultivaluedMap<String, String> form, @Context HttpServletRequest http) {
+    ReturnView view = open();
+    return flow(view)
         .map(
             flow ->
                 flow.submit(
@@ -85,7 +74,7 @@ public class ChronologyImportController {
         .orElseGet(() -> PageResponses.redirectTo(ReturnPage.url(view)));
   }
 
-  private Optional<ImportFlow> flow(ReturnView view, SecurityContext security) {
+  private Optional<ImportFlow> flow(ReturnView view) {
     String chronology = ReturnPage.url(view) + ChronologyPage.PATH;
     ImportPage.Wording wording =
         new ImportPage.Wording(
@@ -98,20 +87,16 @@ public class ChronologyImportController {
             "Save entries",
             chronology + "/sheet",
             chronology);
-    return casework
-        .returns()
-        .chronologyImporter(PageCallerResolver.tenantUser(partnership, security), view)
+    return returnService
+        .chronologyImporter(user(), view)
         .map(
             importer ->
                 new ImportFlow(importer, wording, (status, page) -> show(status, view, page)));
   }
 
-  private ReturnView open(SecurityContext security) {
-    return casework
-        .returns()
-        .view(
-            PageCallerResolver.tenantUser(partnership, security),
-            new ReturnLocator(reference, review, step, agency))
+  private ReturnView open() {
+    return returnService
+        .view(user(), new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
 

@@ -12,27 +12,28 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.cases.files.AttachmentTarget;
 import org.candour.application.cases.files.FileView;
 import org.candour.application.cases.files.FilesView;
 import org.candour.application.cases.returns.ReturnLocator;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.cases.returns.ReturnView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ReturnCommand;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.work.home.HomeService;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -49,20 +50,15 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/return")
 @Controller
 @RequestScoped
-public class ReturnController {
+public class ReturnController extends AbstractController {
   private static final int CONFLICT = 409;
   private static final int REFUSED = 422;
   private static final String NIL = "nil";
 
-  @Inject Casework casework;
+  @Inject AccessService accessService;
+  @Inject ReturnService returnService;
+  @Inject HomeService homeService;
   @Inject AttachmentService attachments;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("review")
   String review = "";
@@ -75,15 +71,14 @@ public class ReturnController {
    * link here.
    */
   @GET
-  public Response theirs(@Context SecurityContext security) {
-    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
-    if (!casework.access().hasAccess(user, reference)) {
+  public Response theirs() {
+    TenantUser user = user();
+    if (!accessService.hasAccess(user, reference)) {
       throw new NotFoundException();
     }
     String address = Urls.of("p", partnership, "cases", reference);
     return PageResponses.redirectTo(
-        casework
-            .returns()
+        returnService
             .agency(user, reference, review, step)
             .map(
                 agency ->
@@ -97,9 +92,8 @@ public class ReturnController {
   public Response form(
       @PathParam("agency") String agency,
       @QueryParam("done") @Nullable String done,
-      @Context UriInfo uri,
-      @Context SecurityContext security) {
-    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
+      @Context UriInfo uri) {
+    TenantUser user = user();
     ReturnView view = open(user, agency);
     if (view.inCase()
         .assessment()
@@ -128,11 +122,8 @@ public class ReturnController {
   @POST
   @Path("{agency}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(
-      @PathParam("agency") String agency,
-      MultivaluedMap<String, String> form,
-      @Context SecurityContext security) {
-    TenantUser user = PageCallerResolver.tenantUser(partnership, security);
+  public Response write(@PathParam("agency") String agency, MultivaluedMap<String, String> form) {
+    TenantUser user = user();
     ReturnView view = open(user, agency);
     FormData formData = new FormData(form);
     ReturnForm returnForm = new ReturnForm(view, formData);
@@ -244,7 +235,7 @@ public class ReturnController {
   /** An agency contact whose only request this is gets no menu. */
   private Page frame(TenantUser user, ReturnView view, String title) {
     Page frame = CaseHeader.subpage(view.inCase(), title);
-    return frame.agencyContact() && casework.home().soleRequest(user).equals(Optional.of(reference))
+    return frame.agencyContact() && homeService.soleRequest(user).equals(Optional.of(reference))
         ? frame.withoutNavigation()
         : frame;
   }
@@ -253,7 +244,7 @@ public class ReturnController {
       TenantUser user, ReturnForm form, ReturnCommand command, FlashMessage message) {
     CommandOptions options = CommandOptionFields.options(form.formData());
     return OutcomePage.of(
-        casework.returns().execute(user, reference, command, options),
+        returnService.execute(user, reference, command, options),
         now -> PageResponses.redirectTo(ReturnPage.url(form.view()), message),
         (status, reasons) -> {
           ReturnForm now = new ReturnForm(open(user, command.agency()), form.formData());
@@ -266,8 +257,7 @@ public class ReturnController {
   }
 
   private ReturnView open(TenantUser user, String agency) {
-    return casework
-        .returns()
+    return returnService
         .view(user, new ReturnLocator(reference, review, step, agency))
         .orElseThrow(NotFoundException::new);
   }
@@ -285,7 +275,7 @@ public class ReturnController {
         frame(user, view, view.isReturn() ? "Your return" : view.duty().taskName())
             .failing(!wrong.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        ReturnPage.of(view, files(user, view.at()), formData, wrong, casework.now()));
+        ReturnPage.of(view, files(user, view.at()), formData, wrong, now()));
   }
 
   private List<FileView> files(TenantUser user, ReturnLocator locator) {

@@ -5,16 +5,13 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
@@ -22,17 +19,12 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/returns")
 @Controller
 @RequestScoped
-public class ReturnsController {
-  @Inject PageCallerResolver callers;
+public class ReturnsController extends AbstractController {
   @Inject ReturnsTab tab;
 
   @GET
-  public Response show(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    CaseView view = openCase();
     return view.isLimited() || !view.toDeclare().isEmpty()
         ? PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference()))
         : tab.show(view, Optional.empty(), FlashMessage.textFor(done));

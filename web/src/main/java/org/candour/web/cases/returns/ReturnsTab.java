@@ -5,8 +5,9 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.returns.ReturnRequestService;
+import org.candour.application.cases.returns.ReturnService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.admin.SandboxId;
@@ -17,7 +18,8 @@ import org.eclipse.microprofile.config.Config;
 /** Renders the Returns tab, which is also the answer to a request or a chase. */
 @ApplicationScoped
 public class ReturnsTab {
-  @Inject Casework casework;
+  @Inject ReturnRequestService returnRequestService;
+  @Inject ReturnService returnService;
   @Inject PageResponses pages;
   @Inject Config config;
 
@@ -35,10 +37,8 @@ public class ReturnsTab {
         CaseHeader.page(view.caller(), "Returns: " + view.reference()).withBanner(banner),
         new ReturnsPageBuilder(
                 view,
-                businessUnit
-                    ? casework.returnRequests().respondents(user, view.reference())
-                    : Map.of(),
-                businessUnit ? casework.returns().lastEmailed(user, view.reference()) : Map.of(),
+                businessUnit ? returnRequestService.respondents(user, view.reference()) : Map.of(),
+                businessUnit ? returnService.lastEmailed(user, view.reference()) : Map.of(),
                 sendsEmail(view.caller()))
             .build(confirmation));
   }

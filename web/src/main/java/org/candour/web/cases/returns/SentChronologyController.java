@@ -1,16 +1,13 @@
 package org.candour.web.cases.returns;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.cases.CaseView;
@@ -18,7 +15,7 @@ import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.ReadKind;
 import org.candour.domain.criteria.Value;
 import org.candour.web.cases.CaseHeader;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Pager;
 
@@ -26,11 +23,8 @@ import org.candour.web.common.Pager;
 @Path("p/{partnership}/cases/{reference}/history/{place: \\d{1,9}}/chronology")
 @Controller
 @RequestScoped
-public class SentChronologyController {
+public class SentChronologyController extends AbstractController {
   private static final int SIZE = 250;
-
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
 
   /** View model of one page of the chronology. */
   public record SentPage(
@@ -45,12 +39,8 @@ public class SentChronologyController {
 
   @GET
   public Response show(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @PathParam("place") long place,
-      @QueryParam("page") @DefaultValue("1") int page,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, ReadKind.HISTORY, security);
+      @PathParam("place") long place, @QueryParam("page") @DefaultValue("1") int page) {
+    CaseView view = openCase(ReadKind.HISTORY);
     String address = CaseHeader.url(view.caller(), reference);
     if (!view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(address + "/declare");

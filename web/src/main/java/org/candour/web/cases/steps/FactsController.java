@@ -6,20 +6,17 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.ReviewCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -34,17 +31,12 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/cases/{reference}/facts")
 @Controller
 @RequestScoped
-public class FactsController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class FactsController extends AbstractController {
+  @Inject CaseService caseService;
 
   @GET
-  public Response form(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response form() {
+    CaseView view = openCase();
     return view.isLimited() // an asked agency gives what it knows in its return
         ? PageResponses.redirectTo(CaseHeader.url(view.caller(), reference))
         : show(200, view, FormData.empty(), List.of());
@@ -52,12 +44,8 @@ public class FactsController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      MultivaluedMap<String, String> form,
-      @Context SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  public Response save(MultivaluedMap<String, String> form) {
+    CaseView view = openCase();
     Caller caller = view.caller();
     FormData formData = new FormData(form);
     FactsForm factsForm = new FactsForm(view, caller, formData);
@@ -66,13 +54,11 @@ public class FactsController {
           factsForm.concurrentEdits().isEmpty() ? 422 : 409, view, formData, factsForm.errors());
     }
     return OutcomePage.of(
-        casework
-            .cases()
-            .execute(
-                caller.who(),
-                reference,
-                new ReviewCommand.RecordFacts(factsForm.changed()),
-                CommandOptionFields.options(formData)),
+        caseService.execute(
+            caller.who(),
+            reference,
+            new ReviewCommand.RecordFacts(factsForm.changed()),
+            CommandOptionFields.options(formData)),
         caseView -> PageResponses.redirectTo(CaseHeader.url(caller, reference), FlashMessage.FACTS),
         (status, reasons) ->
             show(status, view, formData, reasons.stream().map(factsForm::errors).toList()));

@@ -10,20 +10,20 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.assurance.learning.CaseLearning;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.ProgressCommand;
 import org.candour.application.reviews.commission.CommissionView;
 import org.candour.application.reviews.publication.PublicationView;
+import org.candour.application.reviews.reports.ReportService;
+import org.candour.application.work.reminders.NoticeService;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.domain.pathway.PublicationRules;
 import org.candour.domain.pathway.ReviewType;
@@ -34,8 +34,8 @@ import org.candour.engine.commission.Commission;
 import org.candour.engine.publication.ReleaseStatus;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -53,7 +53,7 @@ import org.eclipse.microprofile.config.Config;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/steps/{step}/{act}")
 @Controller
 @RequestScoped
-public class StepController {
+public class StepController extends AbstractController {
   private static final String TEMPLATE = "cases/steps/step.vm";
 
   /** The action that completes a duty. */
@@ -62,16 +62,10 @@ public class StepController {
   /** The action that emails a notice, from the page on which the duty is otherwise recorded. */
   private static final String NOTICE = "notice";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+  @Inject ReportService reportService;
+  @Inject CaseService caseService;
+  @Inject NoticeService noticeService;
   @Inject Config config;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   /** The review id; empty for a duty of the case itself. */
   @PathParam("review")
@@ -88,9 +82,8 @@ public class StepController {
   public Response form(
       @QueryParam("option") @DefaultValue("") String option,
       @QueryParam("asked") @DefaultValue("") String asked,
-      @QueryParam("manual") boolean manual,
-      @Context SecurityContext security) {
-    CaseView view = open(security);
+      @QueryParam("manual") boolean manual) {
+    CaseView view = openCase();
     if (view.assessment()
         .matter()
         .flatMap(matter -> ScrutinyRules.of(matter.type()).report())
@@ -179,18 +172,18 @@ public class StepController {
   /** Returns the questions that the signed-off report answers, if this step sends one. */
   private List<String> answeredByReport(CaseView view) {
     return ReportSummary.sentAt(view, review, step).filter(ReportSummary::signedOff).isPresent()
-        ? casework.reports().coveredQuestions(view.caller().who(), reference, review)
+        ? reportService.coveredQuestions(view.caller().who(), reference, review)
         : List.of();
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    CaseView view = open(security);
+  public Response send(MultivaluedMap<String, String> form) {
+    CaseView view = openCase();
     FormData formData = new FormData(form);
     if (act.equals(NOTICE)) {
       act = DO;
-      return notice(view, formData, security);
+      return notice(view, formData);
     }
     Optional<StepForm> open = StepForm.of(view, view.caller(), place(), formData);
     if (open.isEmpty()) {
@@ -206,34 +199,30 @@ public class StepController {
       return show(428, view, formData, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
-        casework
-            .cases()
-            .execute(
-                view.caller().who(), reference, command, CommandOptionFields.options(formData)),
+        caseService.execute(
+            view.caller().who(), reference, command, CommandOptionFields.options(formData)),
         caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(view.caller(), reference), RecordedMessage.after(view, caseView)),
         (status, reasons) -> {
-          CaseView now = open(security);
+          CaseView now = openCase();
           return StepForm.of(now, now.caller(), place(), formData).isEmpty()
               ? alreadyDone(now, formData)
               : show(status, now, formData, reasons.stream().map(stepForm::errors).toList());
         });
   }
 
-  private Response notice(CaseView view, FormData formData, SecurityContext security) {
+  private Response notice(CaseView view, FormData formData) {
     return OutcomePage.of(
-        casework
-            .cases()
-            .execute(
-                view.caller().who(),
-                reference,
-                new ProgressCommand.SendNotice(review, step),
-                CommandOptionFields.options(formData)),
+        caseService.execute(
+            view.caller().who(),
+            reference,
+            new ProgressCommand.SendNotice(review, step),
+            CommandOptionFields.options(formData)),
         caseView ->
             PageResponses.redirectTo(CaseHeader.url(view.caller(), reference), FlashMessage.NOTICE),
         (status, reasons) -> {
-          CaseView now = open(security);
+          CaseView now = openCase();
           FormData nothing = FormData.empty();
           return StepForm.of(now, now.caller(), place(), nothing).isEmpty()
               ? alreadyDone(now, formData)
@@ -278,7 +267,7 @@ public class StepController {
   private NoticePanel notice(CaseView view) {
     boolean sends = config.getOptionalValue("candour.mail.host", String.class).isPresent();
     return sends && act.equals(DO)
-        ? casework.notices().of(view.caller().who(), reference).stream()
+        ? noticeService.of(view.caller().who(), reference).stream()
             .flatMap(List::stream)
             .filter(
                 noticeView -> noticeView.review().equals(review) && noticeView.step().equals(step))
@@ -296,9 +285,5 @@ public class StepController {
 
   private StepForm requireForm(CaseView view, FormData formData) {
     return StepForm.of(view, view.caller(), place(), formData).orElseThrow(NotFoundException::new);
-  }
-
-  private CaseView open(SecurityContext security) {
-    return callers.openCase(partnership, reference, security);
   }
 }

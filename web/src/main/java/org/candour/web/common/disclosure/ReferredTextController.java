@@ -7,24 +7,21 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.DisclosureCommand;
 import org.candour.application.common.disclosure.ReferredText;
+import org.candour.application.common.disclosure.ReferredTextService;
 import org.candour.application.common.request.Caller;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.ErrorSummary;
@@ -38,15 +35,10 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/text-to-check")
 @Controller
 @RequestScoped
-public class ReferredTextController {
+public class ReferredTextController extends AbstractController {
   private static final String TITLE = "Shared text to check";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject ReferredTextService referredTextService;
 
   /** View model of the list. */
   public record ListPage(String base, List<ReferredText> texts, ErrorSummary errors) {
@@ -80,23 +72,20 @@ public class ReferredTextController {
   }
 
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, callers.requireCaller(partnership, security), List.of(), done);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    return show(200, caller(), List.of(), done);
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response confirm(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response confirm(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData form = new FormData(sent);
     return OutcomePage.of(
-        casework
-            .referredTexts()
-            .confirm(
-                caller.who(),
-                new DisclosureCommand.ConfirmMatches(form.text("item"), form.text("reason")),
-                CommandOptions.now()),
+        referredTextService.confirm(
+            caller.who(),
+            new DisclosureCommand.ConfirmMatches(form.text("item"), form.text("reason")),
+            CommandOptions.now()),
         id ->
             PageResponses.redirectTo(
                 Urls.of("p", partnership, "text-to-check"), FlashMessage.RECORDED),
@@ -110,7 +99,7 @@ public class ReferredTextController {
 
   private Response show(int status, Caller caller, List<FieldError> errors, @Nullable String done) {
     List<ReferredText> texts =
-        casework.referredTexts().list(caller.who()).orElseThrow(NotFoundException::new);
+        referredTextService.list(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "disclosure/list.vm",

@@ -1,15 +1,14 @@
 package org.candour.web.common.help;
 
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 
 /** Serves the user guide. It holds no partnership's data, so it needs no sign-in. */
@@ -17,8 +16,7 @@ import org.candour.web.common.PublicPage;
 @Controller
 @RequestScoped
 @PublicPage
-public class HelpController {
-  @Inject PageResponses pages;
+public class HelpController extends AbstractController {
 
   @GET
   public Response index() {

@@ -1,11 +1,11 @@
 package org.candour.web.meetings.bodies;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.stream.Stream;
 import org.candour.application.common.command.CommandOptions;
@@ -13,6 +13,7 @@ import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.DutyService;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.domain.journal.DutyEvent.DutyDone;
 import org.candour.domain.journal.JournalEntry;
@@ -31,6 +32,8 @@ import org.candour.web.records.erasure.ErasureForm.Subject;
 @Controller
 @RequestScoped
 public class DutyNoteErasureController extends AbstractErasureController<Caller> {
+  @Inject DutyService dutyService;
+
   @PathParam("duty")
   String duty = "";
 
@@ -38,8 +41,8 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
   long place;
 
   @Override
-  protected Caller open(SecurityContext security) {
-    return callers.requireCaller(partnership, security);
+  protected Caller open() {
+    return caller();
   }
 
   @Override
@@ -59,12 +62,12 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
 
   @Override
   protected Outcome<?> erase(Caller caller, ErasureCommand.Erase command, CommandOptions options) {
-    return casework.duties().erase(caller.who(), duty, command, options);
+    return dutyService.erase(caller.who(), duty, command, options);
   }
 
   @Override
   protected ErasureForm buildForm(Caller caller, FormData formData) {
-    BodyView view = StandingDutyController.view(casework, caller, duty);
+    BodyView view = StandingDutyController.view(dutyService, caller, duty);
     RecurringDuty recurringDuty = view.duty(duty).orElseThrow(NotFoundException::new);
     JournalEntry entry =
         Stream.concat(view.done().stream(), view.notCounted().stream())

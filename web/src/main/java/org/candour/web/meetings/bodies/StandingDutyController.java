@@ -9,23 +9,21 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
-import org.candour.application.Casework;
 import org.candour.application.common.command.DutyCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.BodyView;
+import org.candour.application.meetings.DutyService;
 import org.candour.domain.pathway.RecurringDuty;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
@@ -41,29 +39,23 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/duties")
 @Controller
 @RequestScoped
-public class StandingDutyController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class StandingDutyController extends AbstractController {
+  @Inject DutyService dutyService;
   @Inject PageClock clock;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     return pages.show(
         "meetings/bodies/duties.vm",
         BodyPage.layout(caller, "Recurring tasks").withBanner(FlashMessage.textFor(done)),
-        DutiesPage.of(casework.duties().all(caller.who()), caller, clock.instant()));
+        DutiesPage.of(dutyService.all(caller.who()), caller, clock.instant()));
   }
 
   @GET
   @Path("{duty}")
-  public Response form(@PathParam("duty") String duty, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form(@PathParam("duty") String duty) {
+    Caller caller = caller();
     return show(
         200, caller, form(caller, duty, new FormData(new MultivaluedHashMap<>())), List.of());
   }
@@ -71,19 +63,15 @@ public class StandingDutyController {
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("{duty}")
-  public Response done(
-      @PathParam("duty") String duty,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response done(@PathParam("duty") String duty, MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     DutyForm form = form(caller, duty, formData);
     List<FieldError> wrong = CommandOptionFields.validate(formData);
     return wrong.isEmpty()
         ? OutcomePage.of(
-            casework
-                .duties()
-                .recordDone(caller.who(), form.command(), CommandOptionFields.options(formData)),
+            dutyService.recordDone(
+                caller.who(), form.command(), CommandOptionFields.options(formData)),
             view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.RECORDED),
             (status, reasons) ->
                 show(status, caller, form, reasons.stream().map(form::toFieldError).toList()))
@@ -93,11 +81,8 @@ public class StandingDutyController {
   @GET
   @Path("{duty}/{place: \\d{1,9}}/back")
   public Response confirmWithdrawal(
-      @PathParam("duty") String duty,
-      @PathParam("place") long place,
-      @Context SecurityContext security) {
-    return confirmWithdrawal(
-        200, callers.requireCaller(partnership, security), duty, place, List.of());
+      @PathParam("duty") String duty, @PathParam("place") long place) {
+    return confirmWithdrawal(200, caller(), duty, place, List.of());
   }
 
   @POST
@@ -105,16 +90,13 @@ public class StandingDutyController {
   public Response takeBack(
       @PathParam("duty") String duty,
       @PathParam("place") long place,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     return OutcomePage.of(
-        casework
-            .duties()
-            .withdraw(
-                caller.who(),
-                new DutyCommand.TakeBackDuty(duty, place),
-                CommandOptionFields.options(new FormData(sent))),
+        dutyService.withdraw(
+            caller.who(),
+            new DutyCommand.TakeBackDuty(duty, place),
+            CommandOptionFields.options(new FormData(sent))),
         view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK),
         (status, reasons) ->
             confirmWithdrawal(
@@ -170,16 +152,15 @@ public class StandingDutyController {
   }
 
   private BodyView view(Caller caller, String duty) {
-    return view(casework, caller, duty);
+    return view(dutyService, caller, duty);
   }
 
-  static BodyView view(Casework casework, Caller caller, String duty) {
+  static BodyView view(DutyService dutyService, Caller caller, String duty) {
     RecurringDuty recurringDuty = caller.framework().duties().get(duty);
     if (recurringDuty == null) {
       throw new NotFoundException();
     }
-    return casework
-        .duties()
+    return dutyService
         .of(caller.who(), recurringDuty.body().orElse(""))
         .orElseThrow(NotFoundException::new);
   }

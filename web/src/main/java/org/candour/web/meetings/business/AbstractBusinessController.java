@@ -6,21 +6,20 @@ import jakarta.ws.rs.BadRequestException;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import org.candour.application.Casework;
 import org.candour.application.common.command.BusinessCommand;
 import org.candour.application.common.command.CommandOptions;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.OnDate;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -31,13 +30,9 @@ import org.candour.web.meetings.MeetingPage;
 
 /** Base controller for the pages about one meeting's ordinary business. */
 @Controller
-public abstract class AbstractBusinessController {
+public abstract class AbstractBusinessController extends AbstractController {
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject BusinessService businessService;
 
   @PathParam("body")
   String body = "";
@@ -45,11 +40,8 @@ public abstract class AbstractBusinessController {
   @PathParam("meeting")
   String meeting = "";
 
-  BusinessView open(SecurityContext security) {
-    return casework
-        .business()
-        .view(PageCallerResolver.tenantUser(partnership, security), body, meeting)
-        .orElseThrow(NotFoundException::new);
+  BusinessView open() {
+    return businessService.view(user(), body, meeting).orElseThrow(NotFoundException::new);
   }
 
   /** Executes a command, or shows the form again with the reasons at their fields. */
@@ -61,7 +53,7 @@ public abstract class AbstractBusinessController {
       FlashMessage message,
       BiFunction<Integer, List<Reason>, Response> again) {
     return OutcomePage.of(
-        casework.business().execute(view.caller().who(), body, meeting, command, options),
+        businessService.execute(view.caller().who(), body, meeting, command, options),
         after -> PageResponses.redirectTo(url, message),
         again);
   }

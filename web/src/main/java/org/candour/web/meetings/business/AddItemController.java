@@ -6,10 +6,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
 import org.candour.application.meetings.business.BusinessView;
@@ -28,14 +26,14 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 public class AddItemController extends AbstractBusinessController {
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return show(200, open(security), FormData.empty(), List.of());
+  public Response form() {
+    return show(200, open(), FormData.empty(), List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response add(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    BusinessView view = open(security);
+  public Response add(MultivaluedMap<String, String> sent) {
+    BusinessView view = open();
     FormData form = new FormData(sent);
     List<FieldError> wrong = ItemFormPage.validate(view, form);
     return wrong.isEmpty()

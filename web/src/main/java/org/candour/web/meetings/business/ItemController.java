@@ -9,10 +9,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -27,6 +25,7 @@ import org.candour.application.common.command.CommandOptions;
 import org.candour.application.meetings.business.BusinessView;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
 import org.candour.application.reviews.actions.ActionSearchCriteria.ProgressFilter;
+import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.body.AgendaItem;
 import org.candour.domain.journal.BusinessEvent.ItemOutcome;
 import org.candour.domain.rule.Reason;
@@ -46,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 public class ItemController extends AbstractBusinessController {
+  @Inject ActionService actionService;
 
   @Inject AttachmentService attachments;
 
@@ -53,9 +53,8 @@ public class ItemController extends AbstractBusinessController {
   String id = "";
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    BusinessView view = open(security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    BusinessView view = open();
     return pages.show(
         "meetings/business/item.vm",
         layout(view, "Agenda item").withBanner(FlashMessage.textFor(done)),
@@ -65,8 +64,8 @@ public class ItemController extends AbstractBusinessController {
   /** Records an outcome or an interest, or withdraws an entry. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    BusinessView view = open(security);
+  public Response record(MultivaluedMap<String, String> sent) {
+    BusinessView view = open();
     FormData form = new FormData(sent);
     String url = itemUrl(view, item(view));
     BiFunction<Integer, List<Reason>, Response> again =
@@ -157,23 +156,21 @@ public class ItemController extends AbstractBusinessController {
         shows == AgendaItem.Shows.OVERDUE_ACTIONS ? ProgressFilter.OVERDUE : ProgressFilter.OPEN;
     return new ItemPage.Monitored(
         which.label() + " actions",
-        casework
-            .actions()
-            .listAll(view.caller().who(), new ActionSearchCriteria("", "", which, "")));
+        actionService.listAll(view.caller().who(), new ActionSearchCriteria("", "", which, "")));
   }
 
   @GET
   @Path("change")
-  public Response changeForm(@Context SecurityContext security) {
-    BusinessView view = open(security);
+  public Response changeForm() {
+    BusinessView view = open();
     return showChange(200, view, ItemFormPage.filled(item(view).item().details()), List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("change")
-  public Response change(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    BusinessView view = open(security);
+  public Response change(MultivaluedMap<String, String> sent) {
+    BusinessView view = open();
     FormData form = new FormData(sent);
     return execute(
         view,
@@ -208,8 +205,8 @@ public class ItemController extends AbstractBusinessController {
 
   @GET
   @Path("motion")
-  public Response motionForm(@Context SecurityContext security) {
-    return showMotion(200, open(security), FormData.empty(), false, List.of());
+  public Response motionForm() {
+    return showMotion(200, open(), FormData.empty(), false, List.of());
   }
 
   /** Shows the result for checking, and then records it. */
@@ -217,8 +214,8 @@ public class ItemController extends AbstractBusinessController {
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @HasPreview
   @Path("motion")
-  public Response motion(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    BusinessView view = open(security);
+  public Response motion(MultivaluedMap<String, String> sent) {
+    BusinessView view = open();
     FormData form = new FormData(sent);
     MotionForm motion = new MotionForm(view, item(view), form);
     List<FieldError> wrong = motion.validate();
@@ -237,11 +234,7 @@ public class ItemController extends AbstractBusinessController {
         FlashMessage.MOTION,
         (status, reasons) ->
             showMotion(
-                status,
-                open(security),
-                form,
-                false,
-                errors(reasons, "wording", "votes", "carried")));
+                status, open(), form, false, errors(reasons, "wording", "votes", "carried")));
   }
 
   private Response showMotion(
@@ -258,15 +251,15 @@ public class ItemController extends AbstractBusinessController {
 
   @GET
   @Path("action")
-  public Response actionForm(@Context SecurityContext security) {
-    return showAction(200, open(security), FormData.empty(), List.of());
+  public Response actionForm() {
+    return showAction(200, open(), FormData.empty(), List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("action")
-  public Response action(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    BusinessView view = open(security);
+  public Response action(MultivaluedMap<String, String> sent) {
+    BusinessView view = open();
     FormData form = new FormData(sent);
     List<FieldError> wrong = ItemActionPage.validate(form);
     return wrong.isEmpty()
@@ -290,7 +283,7 @@ public class ItemController extends AbstractBusinessController {
         "meetings/business/action.vm",
         layout(view, "Add an action").failing(!wrong.isEmpty()),
         ItemActionPage.of(
-            view, item(view), casework.business().actionOwners(view.caller().who()), form, wrong));
+            view, item(view), businessService.actionOwners(view.caller().who()), form, wrong));
   }
 
   private BusinessView.Item item(BusinessView view) {

@@ -9,10 +9,8 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.BusinessCommand;
@@ -44,9 +42,8 @@ public class PublicPartController extends AbstractBusinessController {
   @Inject PublicationService publications;
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    BusinessView view = openPublic(security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    BusinessView view = openPublic();
     return pages.show(
         TEMPLATE,
         layout(view, TITLE).withBanner(FlashMessage.textFor(done)),
@@ -55,8 +52,8 @@ public class PublicPartController extends AbstractBusinessController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response record(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    BusinessView view = openPublic(security);
+  public Response record(MultivaluedMap<String, String> sent) {
+    BusinessView view = openPublic();
     FormData form = new FormData(sent);
     DateInput received = DateInput.read("happened", form);
     if (received.errors().isPresent()) {
@@ -88,7 +85,7 @@ public class PublicPartController extends AbstractBusinessController {
         (status, reasons) ->
             showErrors(
                 status,
-                open(security),
+                open(),
                 form,
                 errors(
                     reasons,
@@ -126,15 +123,14 @@ public class PublicPartController extends AbstractBusinessController {
         PublicPartPage.of(view, preview(view), publication(view), form, wrong));
   }
 
-  private BusinessView openPublic(SecurityContext security) {
-    return Optional.of(open(security))
+  private BusinessView openPublic() {
+    return Optional.of(open())
         .filter(BusinessView::meetsInPublic)
         .orElseThrow(NotFoundException::new);
   }
 
   private BusinessService.Preview preview(BusinessView view) {
-    return casework
-        .business()
+    return businessService
         .preview(view.caller().who(), body, meeting)
         .orElseThrow(NotFoundException::new);
   }

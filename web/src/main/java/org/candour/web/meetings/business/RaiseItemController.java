@@ -8,18 +8,16 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.UUID;
-import org.candour.application.Casework;
+import org.candour.application.meetings.business.BusinessService;
 import org.candour.application.meetings.business.UpcomingBusiness;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.ErrorSummary;
@@ -36,46 +34,39 @@ import org.candour.web.meetings.bodies.BodyPage;
 @Path("p/{partnership}/bodies/{body}/raise")
 @Controller
 @RequestScoped
-public class RaiseItemController {
+public class RaiseItemController extends AbstractController {
 
   private static final String TITLE = "Raise an item for the next meeting";
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject BusinessService businessService;
 
   @PathParam("body")
   String body = "";
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return show(200, open(security), FormData.empty(), List.of());
+  public Response form() {
+    return show(200, open(), FormData.empty(), List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response raise(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    UpcomingBusiness upcoming = open(security);
+  public Response raise(MultivaluedMap<String, String> sent) {
+    UpcomingBusiness upcoming = open();
     FormData form = new FormData(sent);
     return OutcomePage.of(
-        casework
-            .business()
-            .raise(
-                upcoming.caller().who(),
-                body,
-                ItemFormPage.add(form),
-                CommandOptionFields.options(form)),
+        businessService.raise(
+            upcoming.caller().who(),
+            body,
+            ItemFormPage.add(form),
+            CommandOptionFields.options(form)),
         after ->
             PageResponses.redirectTo(BodyPage.url(after.caller(), body), FlashMessage.ITEM_RAISED),
         (status, reasons) -> show(status, upcoming, form, ItemFormPage.atFields(reasons)));
   }
 
-  private UpcomingBusiness open(SecurityContext security) {
-    return casework
-        .business()
-        .upcoming(PageCallerResolver.tenantUser(partnership, security), body)
+  private UpcomingBusiness open() {
+    return businessService
+        .upcoming(user(), body)
         .filter(UpcomingBusiness::mayRaise)
         .orElseThrow(NotFoundException::new);
   }

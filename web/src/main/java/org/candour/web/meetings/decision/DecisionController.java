@@ -10,20 +10,18 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.MeetingView;
 import org.candour.engine.meetings.MeetingStatus.ItemStanding;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -40,13 +38,8 @@ import org.candour.web.meetings.MeetingPage;
 @Path("p/{partnership}/meetings/{body}/{meeting}/items/{item}")
 @Controller
 @RequestScoped
-public class DecisionController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class DecisionController extends AbstractController {
+  @Inject MeetingService meetingService;
 
   @PathParam("body")
   String body = "";
@@ -61,13 +54,12 @@ public class DecisionController {
   public Response form(
       @QueryParam("option") @DefaultValue("") String option,
       @QueryParam("basis") @DefaultValue("") String basis,
-      @QueryParam("stage") @DefaultValue("") String stage,
-      @Context SecurityContext security) {
+      @QueryParam("stage") @DefaultValue("") String stage) {
     MultivaluedMap<String, String> begun = new MultivaluedHashMap<>();
     begun.putSingle("option", option);
     begun.putSingle("basis", basis);
     FormData formData = new FormData(begun);
-    DecisionForm form = form(security, formData);
+    DecisionForm form = form(formData);
     if (!stage.isEmpty() && !form.isChosen()) {
       return show(422, form, DecisionStage.CHOOSE, List.of(DecisionForm.notChosen()));
     }
@@ -81,9 +73,9 @@ public class DecisionController {
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
-    DecisionForm form = form(security, formData);
+    DecisionForm form = form(formData);
     List<FieldError> wrong = form.errors();
     FormStage at = FormStage.of(formData, wrong);
     if (at != FormStage.SEND) {
@@ -95,19 +87,13 @@ public class DecisionController {
           428, form, DecisionStage.ANSWER, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
-        casework
-            .meetings()
-            .execute(
-                PageCallerResolver.tenantUser(partnership, security),
-                body,
-                meeting,
-                form.command(),
-                CommandOptionFields.options(formData)),
+        meetingService.execute(
+            user(), body, meeting, form.command(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 MeetingPage.address(view.caller(), body, meeting), FlashMessage.DECIDED),
         (status, reasons) -> {
-          DecisionForm again = form(security, formData);
+          DecisionForm again = form(formData);
           return show(
               status, again, DecisionStage.ANSWER, reasons.stream().map(again::errors).toList());
         });
@@ -115,16 +101,16 @@ public class DecisionController {
 
   @GET
   @Path("disagree")
-  public Response disagreement(@Context SecurityContext security) {
-    return show(200, form(security, FormData.empty()), DecisionStage.DISAGREE, List.of());
+  public Response disagreement() {
+    return show(200, form(FormData.empty()), DecisionStage.DISAGREE, List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Path("disagree")
-  public Response disagree(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response disagree(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
-    DecisionForm form = form(security, formData);
+    DecisionForm form = form(formData);
     if (!form.validateDisagreement().isEmpty()) {
       return show(422, form, DecisionStage.DISAGREE, form.validateDisagreement());
     }
@@ -133,19 +119,13 @@ public class DecisionController {
           428, form, DecisionStage.DISAGREE, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
-        casework
-            .meetings()
-            .execute(
-                PageCallerResolver.tenantUser(partnership, security),
-                body,
-                meeting,
-                form.disagreement(),
-                CommandOptionFields.options(formData)),
+        meetingService.execute(
+            user(), body, meeting, form.disagreement(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 MeetingPage.address(view.caller(), body, meeting), FlashMessage.DISAGREED),
         (status, reasons) -> {
-          DecisionForm again = form(security, formData);
+          DecisionForm again = form(formData);
           return show(
               status, again, DecisionStage.DISAGREE, reasons.stream().map(again::errors).toList());
         });
@@ -162,14 +142,14 @@ public class DecisionController {
         page);
   }
 
-  private DecisionForm form(SecurityContext security, FormData formData) {
-    MeetingView at = callers.openMeeting(partnership, body, meeting, security);
+  private DecisionForm form(FormData formData) {
+    MeetingView at = openMeeting(body, meeting);
     ItemStanding standing = at.status().item(item).orElseThrow(NotFoundException::new);
     String reference =
         at.cases().containsKey(standing.caseId())
             ? at.cases().get(standing.caseId()).reference()
             : "";
-    CaseView view = callers.openCase(partnership, reference, security);
+    CaseView view = openCase();
     return DecisionForm.of(at, standing, view, view.caller(), formData)
         .orElseThrow(NotFoundException::new);
   }

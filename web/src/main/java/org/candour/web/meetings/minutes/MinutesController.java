@@ -9,22 +9,20 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.MinutesCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.ErrorSummary;
@@ -38,14 +36,10 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/meetings/{body}/{meeting}/minutes")
 @Controller
 @RequestScoped
-public class MinutesController {
+public class MinutesController extends AbstractController {
   private static final String TEXT = "text";
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject MinutesService minutesService;
 
   @PathParam("body")
   String body = "";
@@ -54,25 +48,23 @@ public class MinutesController {
   String meeting = "";
 
   @GET
-  public Response newest(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, Optional.empty(), security, FormData.empty(), List.of(), done);
+  public Response newest(@QueryParam("done") @Nullable String done) {
+    return show(200, Optional.empty(), FormData.empty(), List.of(), done);
   }
 
   @GET
   @Path("versions/{version: [0-9]{1,6}}")
-  public Response version(@PathParam("version") int version, @Context SecurityContext security) {
-    return show(200, Optional.of(version), security, FormData.empty(), List.of(), null);
+  public Response version(@PathParam("version") int version) {
+    return show(200, Optional.of(version), FormData.empty(), List.of(), null);
   }
 
   private Response show(
       int status,
       Optional<Integer> version,
-      SecurityContext security,
       FormData formData,
       List<FieldError> wrong,
       @Nullable String done) {
-    MinutesView view = open(version, security);
+    MinutesView view = open(version);
     return pages.show(
         status,
         "minutes/minutes.vm",
@@ -85,8 +77,8 @@ public class MinutesController {
   /** Sends, confirms or returns the minutes, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response act(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    open(Optional.empty(), security);
+  public Response act(MultivaluedMap<String, String> form) {
+    open(Optional.empty());
     FormData formData = new FormData(form);
     boolean sends = formData.is("do", "send");
     boolean confirms = formData.is("do", "confirm");
@@ -96,7 +88,7 @@ public class MinutesController {
             : new MinutesCommand.AnswerMinutes(
                 place(formData), confirms, confirms ? "" : formData.text("reason"));
     return OutcomePage.of(
-        execute(security, formData, command),
+        execute(formData, command),
         view ->
             PageResponses.redirectTo(
                 MinutesPage.address(view),
@@ -107,7 +99,6 @@ public class MinutesController {
             show(
                 status,
                 Optional.empty(),
-                security,
                 formData,
                 reasons.stream()
                     .map(
@@ -128,8 +119,8 @@ public class MinutesController {
    */
   @GET
   @Path("parts/{part}")
-  public Response part(@PathParam("part") String part, @Context SecurityContext security) {
-    MinutesView view = draft(security);
+  public Response part(@PathParam("part") String part) {
+    MinutesView view = draft();
     MinutesPart minutesPart = part(view, part);
     return part(200, view, minutesPart, minutesPart.text(), "", List.of());
   }
@@ -137,22 +128,18 @@ public class MinutesController {
   @POST
   @Path("parts/{part}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response write(
-      @PathParam("part") String part,
-      MultivaluedMap<String, String> form,
-      @Context SecurityContext security) {
+  public Response write(@PathParam("part") String part, MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
-    part(draft(security), part);
+    part(draft(), part);
     Outcome<MinutesView> outcome =
         execute(
-            security,
             formData,
             new MinutesCommand.WriteMinutes(part, formData.text(TEXT), formData.text("seen")));
     return OutcomePage.of(
         outcome,
         view -> PageResponses.redirectTo(MinutesPage.address(view), FlashMessage.MINUTES_WRITTEN),
         (status, reasons) -> {
-          MinutesView view = draft(security);
+          MinutesView view = draft();
           MinutesPart now = part(view, part);
           return part(
               status,
@@ -193,32 +180,25 @@ public class MinutesController {
   }
 
   /** Loads the draft version, responding with 404 if the user may not edit it. */
-  private MinutesView draft(SecurityContext security) {
-    MinutesView newest = open(Optional.empty(), security);
-    MinutesView view =
-        newest.writes() ? newest : open(Optional.of(newest.confirmed() + 1), security);
+  private MinutesView draft() {
+    MinutesView newest = open(Optional.empty());
+    MinutesView view = newest.writes() ? newest : open(Optional.of(newest.confirmed() + 1));
     if (!view.writes()) {
       throw new NotFoundException();
     }
     return view;
   }
 
-  private MinutesView open(Optional<Integer> version, SecurityContext security) {
-    return casework
-        .minutes()
-        .view(PageCallerResolver.tenantUser(partnership, security), body, meeting, version)
-        .orElseThrow(NotFoundException::new);
+  private MinutesView open(Optional<Integer> version) {
+    return minutesService.view(user(), body, meeting, version).orElseThrow(NotFoundException::new);
   }
 
-  private Outcome<MinutesView> execute(
-      SecurityContext security, FormData formData, MinutesCommand command) {
-    return casework
-        .minutes()
-        .execute(
-            PageCallerResolver.tenantUser(partnership, security),
-            body,
-            meeting,
-            command,
-            CommandOptions.now().confirmingMatches(formData.matchReason()));
+  private Outcome<MinutesView> execute(FormData formData, MinutesCommand command) {
+    return minutesService.execute(
+        user(),
+        body,
+        meeting,
+        command,
+        CommandOptions.now().confirmingMatches(formData.matchReason()));
   }
 }

@@ -6,27 +6,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.meetings.minutes.MinutesPaper;
+import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /** Downloads minutes as PDF or Word. It renders no page, so it is not an MVC controller. */
 @Path(
     "p/{partnership}/meetings/{body}/{meeting}/minutes/versions/{version: [0-9]{1,6}}/{form:"
         + " pdf|word}")
 @RequestScoped
-public class MinutesDownload {
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class MinutesDownload extends AbstractController {
+  @Inject MinutesService minutesService;
 
   @PathParam("body")
   String body = "";
@@ -40,15 +35,10 @@ public class MinutesDownload {
   /** Returns the parts of the minutes that the caller may read. */
   @GET
   @Heavy
-  public Response file(@PathParam("form") String form, @Context SecurityContext security) {
+  public Response file(@PathParam("form") String form) {
     GeneratedPaper paper =
-        casework
-            .minutes()
-            .view(
-                PageCallerResolver.tenantUser(partnership, security),
-                body,
-                meeting,
-                Optional.of(version))
+        minutesService
+            .view(user(), body, meeting, Optional.of(version))
             .map(MinutesPaper::of)
             .orElseThrow(NotFoundException::new);
     return form.equals("pdf") ? DownloadResponses.pdf(paper) : DownloadResponses.word(paper);

@@ -1,24 +1,25 @@
 package org.candour.web.meetings.minutes;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
+import org.candour.application.meetings.MeetingService;
 import org.candour.application.meetings.minutes.MinutesPaper;
 import org.candour.application.meetings.minutes.MinutesPart;
+import org.candour.application.meetings.minutes.MinutesService;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.records.erasure.ErasureScope;
 import org.candour.domain.time.LondonTime;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.form.FormData;
 import org.candour.web.records.erasure.AbstractErasureController;
 import org.candour.web.records.erasure.ErasureForm;
@@ -33,6 +34,9 @@ import org.candour.web.records.erasure.ErasureForm.Subject;
 @Controller
 @RequestScoped
 public class MinutesErasureController extends AbstractErasureController<MinutesView> {
+  @Inject MinutesService minutesService;
+  @Inject MeetingService meetingService;
+
   @PathParam("body")
   String body = "";
 
@@ -43,14 +47,9 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
   int version;
 
   @Override
-  protected MinutesView open(SecurityContext security) {
-    return casework
-        .minutes()
-        .view(
-            PageCallerResolver.tenantUser(partnership, security),
-            body,
-            meeting,
-            Optional.of(version))
+  protected MinutesView open() {
+    return minutesService
+        .view(user(), body, meeting, Optional.of(version))
         .filter(MinutesView::erases)
         .orElseThrow(NotFoundException::new);
   }
@@ -73,7 +72,7 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
   @Override
   protected Outcome<?> erase(
       MinutesView view, ErasureCommand.Erase command, CommandOptions options) {
-    return casework.meetings().execute(view.caller().who(), body, meeting, command, options);
+    return meetingService.execute(view.caller().who(), body, meeting, command, options);
   }
 
   @Override

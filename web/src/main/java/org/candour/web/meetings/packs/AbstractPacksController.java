@@ -9,10 +9,8 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.meetings.packs.PackListView;
@@ -23,8 +21,8 @@ import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.form.OutcomePage;
@@ -33,26 +31,22 @@ import org.jspecify.annotations.Nullable;
 
 /** Base controller that lists, creates and shows the packs of a meeting or a review. */
 @Controller
-public abstract class AbstractPacksController {
+public abstract class AbstractPacksController extends AbstractController {
   @Inject PackService packs;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   abstract PackTarget target();
 
   @GET
   @Heavy
-  public Response list(@Context SecurityContext security) {
-    return listPage(200, user(security), List.of());
+  public Response list() {
+    return listPage(200, user(), List.of());
   }
 
   /** Starts building a pack and redirects to it. */
   @POST
   @Heavy
-  public Response make(@Context SecurityContext security) {
-    TenantUser user = user(security);
+  public Response make() {
+    TenantUser user = user();
     return OutcomePage.of(
         packs.make(user, target()),
         view ->
@@ -70,10 +64,8 @@ public abstract class AbstractPacksController {
   public Response show(
       @PathParam("number") int number,
       @QueryParam("done") @Nullable String done,
-      @QueryParam("progress") boolean progress,
-      @Context SecurityContext security) {
-    PackView view =
-        packs.view(user(security), target(), number).orElseThrow(NotFoundException::new);
+      @QueryParam("progress") boolean progress) {
+    PackView view = packs.view(user(), target(), number).orElseThrow(NotFoundException::new);
     PackPageLayout layout = layout(view);
     return layout.declareFirst().isEmpty()
         ? pages.show(
@@ -96,11 +88,8 @@ public abstract class AbstractPacksController {
   @Path("{number: [0-9]{1,6}}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
-  public Response act(
-      @PathParam("number") int number,
-      MultivaluedMap<String, String> form,
-      @Context SecurityContext security) {
-    TenantUser user = user(security);
+  public Response act(@PathParam("number") int number, MultivaluedMap<String, String> form) {
+    TenantUser user = user();
     FormData formData = new FormData(form);
     boolean note = formData.is("do", "note");
     if (formData.text("note").replace("\r\n", "\n").length() > PackService.MAX_NOTE_LENGTH) {
@@ -130,9 +119,5 @@ public abstract class AbstractPacksController {
   private static PackPageLayout layout(PackView view) {
     return PackPageLayout.of(
         view.caller(), view.of(), view.inCase(), view.atMeeting(), PacksPage.name(view.number()));
-  }
-
-  private TenantUser user(SecurityContext security) {
-    return PageCallerResolver.tenantUser(partnership, security);
   }
 }

@@ -6,33 +6,26 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.http.DownloadResponses;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /** Downloads a meeting's pack as a PDF. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/meetings/{body}/{meeting}/packs/{number: [0-9]{1,6}}/pdf")
 @RequestScoped
-public class MeetingPackDownload {
+public class MeetingPackDownload extends AbstractController {
   @Inject PackService packs;
 
   /** Returns the parts of the pack that the caller may read. */
   @GET
   public Response file(
-      @PathParam("partnership") String partnership,
       @PathParam("body") String body,
       @PathParam("meeting") String meeting,
-      @PathParam("number") int number,
-      @Context SecurityContext security) {
+      @PathParam("number") int number) {
     return packs
-        .open(
-            PageCallerResolver.tenantUser(partnership, security),
-            new PackTarget.OfMeeting(body, meeting),
-            number)
+        .open(user(), new PackTarget.OfMeeting(body, meeting), number)
         .map(DownloadResponses::pack)
         .orElseThrow(NotFoundException::new);
   }

@@ -8,11 +8,9 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +23,6 @@ import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -58,8 +55,8 @@ public class MeetingPacksController extends AbstractPacksController {
   @GET
   @Path("send")
   @Heavy
-  public Response sendForm(@Context SecurityContext security) {
-    PackDispatch dispatch = dispatch(security);
+  public Response sendForm() {
+    PackDispatch dispatch = dispatch();
     MultivaluedMap<String, String> known = new MultivaluedHashMap<>();
     dispatch
         .suggested()
@@ -71,8 +68,8 @@ public class MeetingPacksController extends AbstractPacksController {
   @Path("send")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @Heavy
-  public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    PackDispatch dispatch = dispatch(security);
+  public Response send(MultivaluedMap<String, String> form) {
+    PackDispatch dispatch = dispatch();
     FormData formData = new FormData(form);
     FormAnswers answers = FormAnswers.allowingDepartures(dispatch.questions(), formData);
     List<FieldError> wrong = new ArrayList<>(answers.errors());
@@ -131,9 +128,7 @@ public class MeetingPacksController extends AbstractPacksController {
     return SendPackPage.of(dispatch, email.isEnabled(dispatch.meeting().caller()), formData, wrong);
   }
 
-  private PackDispatch dispatch(SecurityContext security) {
-    return packs
-        .dispatch(PageCallerResolver.tenantUser(partnership, security), target())
-        .orElseThrow(NotFoundException::new);
+  private PackDispatch dispatch() {
+    return packs.dispatch(user(), target()).orElseThrow(NotFoundException::new);
   }
 }

@@ -6,33 +6,23 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.meetings.packs.PackService;
 import org.candour.application.meetings.packs.PackTarget;
 import org.candour.http.DownloadResponses;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /** Downloads a review's pack as a PDF. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/packs/{number: [0-9]{1,6}}/pdf")
 @RequestScoped
-public class ReviewPackDownload {
+public class ReviewPackDownload extends AbstractController {
   @Inject PackService packs;
 
   /** Returns the parts of the pack that the caller may read. */
   @GET
-  public Response file(
-      @PathParam("partnership") String partnership,
-      @PathParam("reference") String reference,
-      @PathParam("review") String review,
-      @PathParam("number") int number,
-      @Context SecurityContext security) {
+  public Response file(@PathParam("review") String review, @PathParam("number") int number) {
     return packs
-        .open(
-            PageCallerResolver.tenantUser(partnership, security),
-            new PackTarget.OfReview(reference, review),
-            number)
+        .open(user(), new PackTarget.OfReview(reference, review), number)
         .map(DownloadResponses::pack)
         .orElseThrow(NotFoundException::new);
   }

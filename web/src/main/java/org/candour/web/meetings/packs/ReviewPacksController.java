@@ -11,8 +11,6 @@ import org.candour.application.meetings.packs.PackTarget;
 @Controller
 @RequestScoped
 public class ReviewPacksController extends AbstractPacksController {
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("review")
   String review = "";

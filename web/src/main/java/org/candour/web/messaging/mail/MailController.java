@@ -7,22 +7,19 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.MailCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.messaging.mail.MailService;
 import org.candour.application.messaging.mail.MailView;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -35,33 +32,26 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/mail")
 @Controller
 @RequestScoped
-public class MailController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class MailController extends AbstractController {
+  @Inject MailService mailService;
   @Inject Config config;
   @Inject EmailAvailability email;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(
-        200, callers.requireCaller(partnership, security), List.of(), FlashMessage.textFor(done));
+  public Response show(@QueryParam("done") @Nullable String done) {
+    return show(200, caller(), List.of(), FlashMessage.textFor(done));
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     Optional<MailCommand> command = MailPage.command(formData);
     if (command.isEmpty()) {
       return show(422, caller, List.of(MailPage.chooseOne()), "");
     }
     return OutcomePage.of(
-        casework.mail().execute(caller.who(), command.get(), CommandOptionFields.options(formData)),
+        mailService.execute(caller.who(), command.get(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 MailPage.address(caller),
@@ -79,7 +69,7 @@ public class MailController {
   }
 
   private Response show(int status, Caller caller, List<FieldError> wrong, String done) {
-    MailView view = casework.mail().view(caller.who()).orElseThrow(NotFoundException::new);
+    MailView view = mailService.view(caller.who()).orElseThrow(NotFoundException::new);
     boolean sends = email.isEnabled(caller);
     String from =
         sends ? config.getOptionalValue("candour.mail.from", String.class).orElse("") : "";

@@ -7,22 +7,19 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.common.command.WebhookCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.messaging.webhooks.WebhookService;
 import org.candour.application.messaging.webhooks.WebhooksView;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -38,27 +35,21 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/callbacks")
 @Controller
 @RequestScoped
-public class WebhooksController {
+public class WebhooksController extends AbstractController {
   private static final String RECORDED = FlashMessage.textFor("recorded");
 
   @Inject WebhookService webhooks;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
   @Inject Config config;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     return show(200, caller, view(caller), FormData.empty(), List.of(), FlashMessage.textFor(done));
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     WebhooksView before = view(caller);
     FormData formData = new FormData(sent);
     WebhookCommand command = WebhooksPage.command(formData);

@@ -11,14 +11,14 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.people.AccountProfile;
 import org.candour.application.people.admin.InvitationLinkService;
 import org.candour.application.people.admin.InvitationLinkService.InvitationDetails;
 import org.candour.application.people.admin.InvitationLinkService.Standing;
 import org.candour.application.people.auth.SessionService;
+import org.candour.application.work.home.HomeService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.DemoSignIns;
@@ -26,9 +26,9 @@ import org.candour.http.OidcLogin;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.http.SessionCookie;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.Urls;
@@ -40,13 +40,13 @@ import org.candour.web.common.Urls;
 @Path("join/{opened}/{secret}")
 @Controller
 @RequestScoped
-public class JoinController {
+public class JoinController extends AbstractController {
   private static final int GONE = 410;
   private static final int REFUSED = 422;
 
   @Inject InvitationLinkService invitationLinks;
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+  @Inject PartnershipService partnershipService;
+  @Inject HomeService homeService;
   @Inject SessionService sessions;
   @Inject OidcLogin oidc;
   @Inject Instance<DemoSignIns> demoUsers;
@@ -60,18 +60,18 @@ public class JoinController {
   @GET
   @PublicPage
   @RateLimited(RateLimit.SIGN_IN)
-  public Response show(@Context HttpServletRequest request, @Context SecurityContext security) {
-    if (security.getUserPrincipal() == null) {
+  public Response show(@Context HttpServletRequest request) {
+    if (principal() == null) {
       return show(invitationLinks.find(id, secret), GONE, false);
     }
-    PersonId person = PageCallerResolver.person(security);
+    PersonId person = account();
     return respond(invitationLinks.find(id, secret, person, profile(person, request)), GONE);
   }
 
   @POST
   @RateLimited(RateLimit.SIGN_IN)
-  public Response join(@Context HttpServletRequest request, @Context SecurityContext security) {
-    PersonId person = PageCallerResolver.person(security);
+  public Response join(@Context HttpServletRequest request) {
+    PersonId person = account();
     InvitationDetails invited = invitationLinks.join(id, secret, person, profile(person, request));
     if (invited.status() == Standing.WAITING) {
       return PageResponses.redirectTo(Urls.of("join", id, secret));
@@ -86,9 +86,8 @@ public class JoinController {
 
   /** An agency contact who was invited for a request goes to it. Others see their new roles. */
   private String landingUrl(PersonId account) {
-    TenantUser user = casework.partnerships().signedIn(new PartnershipId(id), account);
-    return casework
-        .home()
+    TenantUser user = partnershipService.signedIn(new PartnershipId(id), account);
+    return homeService
         .soleRequest(user)
         .map(reference -> Urls.of("p", id, "cases", reference))
         .orElse(

@@ -22,10 +22,10 @@ import org.candour.application.people.admin.TenantAdminService;
 import org.candour.application.people.admin.TenantSummary;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
@@ -39,14 +39,13 @@ import org.jspecify.annotations.Nullable;
 @Path("operator/partnerships")
 @Controller
 @RequestScoped
-public class OperatorController {
+public class OperatorController extends AbstractController {
   /** The operator's start URL. */
   public static final String ADDRESS = "/operator/partnerships";
 
   private static final String TITLE = "Partnerships";
 
   @Inject OperatorAccessService operating;
-  @Inject PageResponses pages;
   @Inject PageClock clock;
 
   @Context
@@ -147,9 +146,7 @@ public class OperatorController {
   }
 
   private TenantAdminService adminService() {
-    return operating
-        .adminServiceFor(PageCallerResolver.person(security))
-        .orElseThrow(NotFoundException::new);
+    return operating.adminServiceFor(account()).orElseThrow(NotFoundException::new);
   }
 
   private static Page subpage(String title) {

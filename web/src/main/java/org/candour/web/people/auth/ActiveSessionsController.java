@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.candour.application.people.auth.ActiveSession;
 import org.candour.application.people.auth.SessionService;
 import org.candour.http.SessionCookie;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
@@ -25,11 +26,10 @@ import org.jspecify.annotations.Nullable;
 @Path("sessions")
 @Controller
 @RequestScoped
-public class ActiveSessionsController {
+public class ActiveSessionsController extends AbstractController {
   private static final String ADDRESS = "/sessions";
 
   @Inject SessionService sessions;
-  @Inject PageResponses pages;
 
   @GET
   public Response list(

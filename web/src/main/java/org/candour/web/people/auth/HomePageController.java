@@ -10,20 +10,20 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.ListRows.Membership;
 import org.candour.application.common.request.PrimaryRole;
 import org.candour.application.people.admin.OperatorAccessService;
 import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
+import org.candour.application.work.home.HomeService;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.web.assurance.scrutiny.WorkspaceUrls;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.savedforms.SavedForms;
@@ -36,23 +36,21 @@ import org.candour.web.people.admin.OperatorController;
 @Path("")
 @Controller
 @RequestScoped
-public class HomePageController {
-  @Inject Casework casework;
+public class HomePageController extends AbstractController {
+  @Inject PartnershipService partnershipService;
+  @Inject HomeService homeService;
   @Inject ScrutinyStatisticsService scrutiny;
   @Inject OperatorAccessService operating;
   @Inject SavedForms savedForms;
-  @Inject PageResponses pages;
 
   @GET
   public Response enter(
-      @QueryParam("later") @DefaultValue("") String later,
-      @Context HttpServletRequest request,
-      @Context SecurityContext security) {
-    PersonId person = PageCallerResolver.person(security);
+      @QueryParam("later") @DefaultValue("") String later, @Context HttpServletRequest request) {
+    PersonId person = account();
     if (later.isEmpty() && !savedForms.of(person, request).isEmpty()) {
       return PageResponses.redirectTo(SavedFormsController.ADDRESS);
     }
-    List<Membership> all = casework.partnerships().of(person);
+    List<Membership> all = partnershipService.of(person);
     boolean operates = operating.isOperator(person);
     if (all.isEmpty() && operates) {
       return PageResponses.redirectTo(OperatorController.ADDRESS);
@@ -80,8 +78,7 @@ public class HomePageController {
   public record Choices(List<Link> partnerships, boolean scrutineer, boolean operator) {}
 
   private boolean isScrutineerOnly(Membership in, PersonId person) {
-    return casework
-        .partnerships()
+    return partnershipService
         .resolveCaller(user(in, person))
         .filter(caller -> caller.role() == PrimaryRole.SCRUTINEER)
         .isPresent();
@@ -89,14 +86,13 @@ public class HomePageController {
 
   /** An agency contact with one request goes straight to it. */
   private String landingUrl(Membership in, PersonId person) {
-    return casework
-        .home()
+    return homeService
         .soleRequest(user(in, person))
         .map(reference -> Urls.of("p", in.partnership(), "cases", reference))
         .orElse(Urls.of("p", in.partnership(), "work"));
   }
 
   private TenantUser user(Membership in, PersonId account) {
-    return casework.partnerships().signedIn(new PartnershipId(in.partnership()), account);
+    return partnershipService.signedIn(new PartnershipId(in.partnership()), account);
   }
 }

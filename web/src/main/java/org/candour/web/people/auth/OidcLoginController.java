@@ -26,8 +26,8 @@ import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
 import org.candour.http.ScopeRefusedException;
 import org.candour.http.SecondFactorRequiredException;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +38,11 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 @PublicPage
-public class OidcLoginController {
+public class OidcLoginController extends AbstractController {
   private static final Logger LOG = Logger.getLogger(OidcLoginController.class.getName());
 
   @Inject OidcLogin oidc;
   @Inject BrowserSessionService sessions;
-  @Inject PageResponses pages;
 
   @GET
   @Path("sign-in/go")

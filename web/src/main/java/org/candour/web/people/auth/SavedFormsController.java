@@ -12,13 +12,12 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.people.auth.SavedForm;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.savedforms.SavedForms;
 import org.jspecify.annotations.Nullable;
@@ -30,18 +29,15 @@ import org.jspecify.annotations.Nullable;
 @Path("kept")
 @Controller
 @RequestScoped
-public class SavedFormsController {
+public class SavedFormsController extends AbstractController {
   static final String ADDRESS = "/kept";
 
   @Inject SavedForms savedForms;
-  @Inject PageResponses pages;
 
   @GET
   public Response offer(
-      @QueryParam("to") @Nullable String to,
-      @Context HttpServletRequest request,
-      @Context SecurityContext security) {
-    List<SavedForm> all = savedForms.of(PageCallerResolver.person(security), request);
+      @QueryParam("to") @Nullable String to, @Context HttpServletRequest request) {
+    List<SavedForm> all = savedForms.of(account(), request);
     return all.isEmpty()
         ? PageResponses.redirectTo(SignInController.safeRedirectTarget(to))
         : pages.show(
@@ -55,9 +51,8 @@ public class SavedFormsController {
   public Response discard(
       @FormParam("partnership") @Nullable String partnership,
       @FormParam("id") @Nullable String id,
-      @FormParam("to") @Nullable String to,
-      @Context SecurityContext security) {
-    PersonId person = PageCallerResolver.person(security);
+      @FormParam("to") @Nullable String to) {
+    PersonId person = account();
     try {
       savedForms.delete(new PartnershipId(text(partnership)), person, text(id));
     } catch (IllegalArgumentException notOne) {

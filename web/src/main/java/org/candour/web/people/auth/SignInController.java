@@ -20,8 +20,8 @@ import org.candour.http.DemoSignIns;
 import org.candour.http.OidcLogin;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +31,10 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 @PublicPage
-public class SignInController {
+public class SignInController extends AbstractController {
   @Inject Instance<DemoSignIns> demoSignIns;
   @Inject OidcLogin oidc;
   @Inject BrowserSessionService sessions;
-  @Inject PageResponses pages;
 
   @GET
   @Path("sign-in")

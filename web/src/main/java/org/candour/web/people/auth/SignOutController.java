@@ -14,6 +14,7 @@ import jakarta.ws.rs.core.Response;
 import java.util.Optional;
 import org.candour.application.people.auth.SessionService;
 import org.candour.http.OidcLogin;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Page;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.PublicPage;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 @Controller
 @RequestScoped
 @PublicPage
-public class SignOutController {
+public class SignOutController extends AbstractController {
   /**
    * Value of the {@code Clear-Site-Data} header. Excludes cookies, because the provider may be on
    * the same site and needs its own to sign the user out.
@@ -34,7 +35,6 @@ public class SignOutController {
   @Inject OidcLogin oidc;
   @Inject SessionService sessions;
   @Inject BrowserSessionService sessioning;
-  @Inject PageResponses pages;
 
   /**
    * Ends the local session, then sends the browser to the provider's logout URL. Uses an

@@ -8,25 +8,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Locale;
-import org.candour.application.Casework;
 import org.candour.application.common.imports.ImportResult;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
+import org.candour.application.people.organisations.OrganisationService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.imports.ImportFlow;
@@ -38,33 +35,26 @@ import org.eclipse.microprofile.config.Config;
 @Path("p/{partnership}/organisations/import")
 @Controller
 @RequestScoped
-public class DirectoryImportController {
+public class DirectoryImportController extends AbstractController {
   private static final String TITLE = "Import organisations";
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+  @Inject OrganisationService organisationService;
   @Inject Config config;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** View model of a finished import. It is not a redirect, because links are shown only once. */
   public record ImportedPage(List<InvitationLinkPage> links, String directory) {}
 
   @GET
-  public Response choose(@Context SecurityContext security) {
-    return flow(caller(security)).start();
+  public Response choose() {
+    return flow(requireManager()).start();
   }
 
   @POST
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(
-      MultivaluedMap<String, String> form,
-      @Context HttpServletRequest http,
-      @Context SecurityContext security) {
-    Caller caller = caller(security);
+  public Response submit(MultivaluedMap<String, String> form, @Context HttpServletRequest http) {
+    Caller caller = requireManager();
     return flow(caller)
         .submit(
             new FormData(form), UploadedFormFile.of(http), result -> saved(caller, result, http));
@@ -86,10 +76,7 @@ public class DirectoryImportController {
     String directory = OrganisationsController.url(caller);
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return new ImportFlow(
-        casework
-            .organisations()
-            .importer(caller.who(), handOver)
-            .orElseThrow(NotFoundException::new),
+        organisationService.importer(caller.who(), handOver).orElseThrow(NotFoundException::new),
         new ImportPage.Wording(
             "",
             TITLE,
@@ -110,11 +97,7 @@ public class DirectoryImportController {
         .withBreadcrumbs(Link.to("Organisations", OrganisationsController.url(caller)));
   }
 
-  private Caller caller(SecurityContext security) {
-    return casework
-        .organisations()
-        .view(PageCallerResolver.tenantUser(partnership, security))
-        .orElseThrow(NotFoundException::new)
-        .caller();
+  private Caller requireManager() {
+    return organisationService.view(user()).orElseThrow(NotFoundException::new).caller();
   }
 }

@@ -8,17 +8,14 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.OrganisationCommand;
 import org.candour.application.common.command.OrganisationDetails;
@@ -30,10 +27,10 @@ import org.candour.application.people.organisations.OrganisationService;
 import org.candour.domain.body.Organisation;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.ErrorSummary;
@@ -49,17 +46,13 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/organisations")
 @Controller
 @RequestScoped
-public class OrganisationsController {
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+public class OrganisationsController extends AbstractController {
+  @Inject OrganisationService organisationService;
   @Inject Config config;
 
   @Context
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest request;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** Returns the URL of the directory. */
   public static String url(Caller caller) {
@@ -72,8 +65,8 @@ public class OrganisationsController {
   }
 
   @GET
-  public Response list(@Context UriInfo uri, @Context SecurityContext security) {
-    DirectoryView view = open(security);
+  public Response list(@Context UriInfo uri) {
+    DirectoryView view = open();
     return pages.show(
         "organisations/directory.vm",
         Page.of(view.caller(), MenuSection.PEOPLE, "Organisations"),
@@ -85,14 +78,14 @@ public class OrganisationsController {
 
   @GET
   @Path("add")
-  public Response addForm(@Context SecurityContext security) {
-    return showAddForm(200, openToChange(security).caller(), FormData.empty(), List.of());
+  public Response addForm() {
+    return showAddForm(200, openToChange().caller(), FormData.empty(), List.of());
   }
 
   @POST
   @Path("add")
-  public Response add(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = openToChange(security).caller();
+  public Response add(MultivaluedMap<String, String> sent) {
+    Caller caller = openToChange().caller();
     FormData form = new FormData(sent);
     OrganisationFields fields = new OrganisationFields("", form);
     List<FieldError> incomplete = fields.contact().validate();
@@ -105,16 +98,15 @@ public class OrganisationsController {
             new OrganisationCommand.AddOrganisation(
                 fields.read(), fields.contact().read(), !hasMailServer()),
             form),
-        saved -> confirm(saved, "Organisation added.", security),
+        saved -> confirm(saved, "Organisation added."),
         (status, reasons) -> showAddForm(status, caller, form, toErrors(reasons, fields)));
   }
 
   /** Shows one organisation. Without an id it leads to the directory. */
   @GET
   @Path("details")
-  public Response details(
-      @QueryParam("organisation") @Nullable String id, @Context SecurityContext security) {
-    DirectoryView view = open(security);
+  public Response details(@QueryParam("organisation") @Nullable String id) {
+    DirectoryView view = open();
     return id == null
         ? PageResponses.redirectTo(url(view.caller()))
         : showDetails(200, view, id, FormData.empty(), List.of());
@@ -125,8 +117,8 @@ public class OrganisationsController {
    */
   @POST
   @Path("details")
-  public Response update(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    DirectoryView view = openToChange(security);
+  public Response update(MultivaluedMap<String, String> sent) {
+    DirectoryView view = openToChange();
     FormData form = new FormData(sent);
     String id = form.text("organisation");
     Organisation organisation = view.find(id).orElseThrow(NotFoundException::new);
@@ -140,23 +132,20 @@ public class OrganisationsController {
               new OrganisationCommand.ChangeOrganisation(
                   id, fields.read(), organisation.archived()),
               form,
-              "Details saved.",
-              security);
+              "Details saved.");
       case "archive" ->
           change(
               view,
               new OrganisationCommand.ChangeOrganisation(id, stored, true),
               form,
-              "Organisation archived.",
-              security);
+              "Organisation archived.");
       case "restore" ->
           change(
               view,
               new OrganisationCommand.ChangeOrganisation(id, stored, false),
               form,
-              "Organisation restored.",
-              security);
-      default -> addContact(view, id, fields, security);
+              "Organisation restored.");
+      default -> addContact(view, id, fields);
     };
   }
 
@@ -164,11 +153,10 @@ public class OrganisationsController {
       DirectoryView view,
       OrganisationCommand.ChangeOrganisation command,
       FormData form,
-      String confirmation,
-      SecurityContext security) {
+      String confirmation) {
     return OutcomePage.of(
         execute(view.caller(), command, form),
-        saved -> confirm(saved, confirmation, security),
+        saved -> confirm(saved, confirmation),
         (status, reasons) ->
             showDetails(
                 status,
@@ -178,8 +166,7 @@ public class OrganisationsController {
                 toErrors(reasons, new OrganisationFields("", form))));
   }
 
-  private Response addContact(
-      DirectoryView view, String id, OrganisationFields fields, SecurityContext security) {
+  private Response addContact(DirectoryView view, String id, OrganisationFields fields) {
     List<FieldError> incomplete = fields.contact().validateRequired();
     if (!incomplete.isEmpty()) {
       return showDetails(422, view, id, fields.form(), incomplete);
@@ -190,7 +177,7 @@ public class OrganisationsController {
             new OrganisationCommand.AddContact(
                 id, fields.contact().read().orElseThrow(), !hasMailServer()),
             fields.form()),
-        saved -> confirm(saved, "Contact added.", security),
+        saved -> confirm(saved, "Contact added."),
         (status, reasons) ->
             showDetails(status, view, id, fields.form(), toErrors(reasons, fields)));
   }
@@ -198,9 +185,8 @@ public class OrganisationsController {
   /**
    * Answers with the page rather than a redirect, because an invitation link is shown only once.
    */
-  private Response confirm(
-      OrganisationService.Saved saved, String confirmation, SecurityContext security) {
-    DirectoryView view = open(security);
+  private Response confirm(OrganisationService.Saved saved, String confirmation) {
+    DirectoryView view = open();
     Organisation organisation = view.find(saved.organisation()).orElseThrow();
     return pages.show(
         "organisations/organisation.vm",
@@ -237,7 +223,7 @@ public class OrganisationsController {
     CommandOptions options =
         new CommandOptions(
             EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
-    return casework.organisations().execute(caller.who(), command, options);
+    return organisationService.execute(caller.who(), command, options);
   }
 
   private static List<FieldError> toErrors(List<Reason> reasons, OrganisationFields fields) {
@@ -278,15 +264,12 @@ public class OrganisationsController {
     return config.getOptionalValue("candour.mail.host", String.class).isPresent();
   }
 
-  private DirectoryView open(SecurityContext security) {
-    return casework
-        .organisations()
-        .view(PageCallerResolver.tenantUser(partnership, security))
-        .orElseThrow(NotFoundException::new);
+  private DirectoryView open() {
+    return organisationService.view(user()).orElseThrow(NotFoundException::new);
   }
 
-  private DirectoryView openToChange(SecurityContext security) {
-    return Optional.of(open(security))
+  private DirectoryView openToChange() {
+    return Optional.of(open())
         .filter(view -> view.caller().inBusinessUnit())
         .orElseThrow(NotFoundException::new);
   }

@@ -7,27 +7,25 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.people.sandbox.SandboxService;
 import org.candour.application.people.sandbox.SandboxState;
+import org.candour.application.policy.DraftService;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -43,24 +41,18 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/sandbox")
 @Controller
 @RequestScoped
-public class SandboxController {
+public class SandboxController extends AbstractController {
   private static final int WEEK = 7;
 
   @Inject SandboxService sandboxing;
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject DraftService draftService;
 
   @Context
   @SuppressWarnings("NullAway.Init")
   HttpServletRequest request;
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
+  public Response show(@QueryParam("done") @Nullable String done) {
     Optional<SandboxState> inside = currentSandbox();
     if (inside.isPresent()) {
       return pages.show(
@@ -68,8 +60,7 @@ public class SandboxController {
           Page.plain("Practice area"),
           SandboxControlsPage.of(inside.get(), Urls.of("p", partnership)));
     }
-    return showLaunchPage(
-        200, callers.requireCaller(partnership, security), List.of(), FlashMessage.textFor(done));
+    return showLaunchPage(200, caller(), List.of(), FlashMessage.textFor(done));
   }
 
   private Response showLaunchPage(int status, Caller caller, List<Reason> errors, String done) {
@@ -82,17 +73,17 @@ public class SandboxController {
         SandboxLaunchPage.of(
             Urls.of("p", partnership),
             sandboxing.of(caller.who().partnership()),
-            casework.drafts().open(caller.who()).filter(draft -> caller.inBusinessUnit()),
+            draftService.open(caller.who()).filter(draft -> caller.inBusinessUnit()),
             caller.inBusinessUnit(),
             errors.stream().map(reason -> FieldError.of(reason, "")).toList()));
   }
 
   @POST
   @RateLimited(RateLimit.REFERRAL)
-  public Response change(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response change(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
     if (currentSandbox().isEmpty()) {
-      return openOrClose(callers.requireCaller(partnership, security), formData);
+      return openOrClose(caller(), formData);
     }
     PartnershipId sandbox = new PartnershipId(partnership);
     SandboxState state = currentSandbox().get();

@@ -16,7 +16,6 @@ import org.candour.application.people.sandbox.SandboxService;
 import org.candour.application.people.sandbox.SandboxState;
 import org.candour.domain.tenancy.PartnershipId;
 import org.candour.domain.tenancy.PersonId;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.ReplacedSecurityContext;
 import org.candour.web.common.Urls;
@@ -45,7 +44,7 @@ public class SandboxImpersonationFilter implements ContainerRequestFilter {
     if (sandbox.isEmpty() || security.getUserPrincipal() == null) {
       return;
     }
-    PersonId person = PageCallerResolver.person(security);
+    PersonId person = new PersonId(security.getUserPrincipal().getName());
     Optional<SandboxState> found = sandboxing.enter(sandbox.get(), person);
     found.ifPresent(
         state -> {

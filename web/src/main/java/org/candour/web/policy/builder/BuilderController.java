@@ -12,7 +12,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +21,7 @@ import org.candour.config.builder.FormValues;
 import org.candour.config.builder.PathwayStepForm;
 import org.candour.config.form.EditablePolicy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -39,7 +39,7 @@ import org.candour.web.policy.parts.PolicyFieldView;
 @Path("p/{partnership}/policy/draft/build/{spot}")
 @Controller
 @RequestScoped
-public class BuilderController {
+public class BuilderController extends AbstractController {
   /** The button that says where to go after saving. */
   static final String THEN = "then";
 
@@ -48,10 +48,6 @@ public class BuilderController {
 
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @PathParam("spot")
   String spot = "";
@@ -61,8 +57,8 @@ public class BuilderController {
   }
 
   @GET
-  public Response form(@Context UriInfo here, @Context SecurityContext security) {
-    OpenDraft draft = drafts.open(partnership, security);
+  public Response form(@Context UriInfo here) {
+    OpenDraft draft = drafts.open(caller());
     Optional<BuilderForm> form = newestForm(draft);
     if (form.isEmpty()) { // It was removed, or its addition was undone.
       return PageResponses.redirectTo(draft.pathwayUrl(path()));
@@ -82,8 +78,8 @@ public class BuilderController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
@@ -117,8 +113,7 @@ public class BuilderController {
         result.text(),
         revision -> OpenDraft.withSaved(next, revision),
         (status, errors) ->
-            showOnNewestRevision(
-                status, drafts.open(partnership, security), form, formData, errors));
+            showOnNewestRevision(status, drafts.open(caller()), form, formData, errors));
   }
 
   private Optional<BuilderForm> newestForm(OpenDraft draft) {

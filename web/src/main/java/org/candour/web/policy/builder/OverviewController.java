@@ -9,11 +9,10 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 import org.candour.domain.framework.Framework;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.policy.parts.DraftLoader;
@@ -23,18 +22,15 @@ import org.candour.web.policy.parts.OpenDraft;
 @Path("p/{partnership}/policy/draft/overview/{table}")
 @Controller
 @RequestScoped
-public class OverviewController {
+public class OverviewController extends AbstractController {
   @Inject DraftLoader drafts;
-  @Inject PageResponses pages;
 
   @GET
   public Response show(
-      @PathParam("partnership") String partnership,
       @PathParam("table") String code,
       @QueryParam("at") @DefaultValue("") String at,
-      @QueryParam("saved") @DefaultValue("") String saved,
-      @Context SecurityContext security) {
-    OpenDraft draft = drafts.open(partnership, security);
+      @QueryParam("saved") @DefaultValue("") String saved) {
+    OpenDraft draft = drafts.open(caller());
     OverviewTable table = OverviewTable.withCode(code).orElseThrow(NotFoundException::new);
     Optional<Framework> framework = draft.read().lenientFramework();
     if (framework.isEmpty()) {

@@ -7,21 +7,20 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.policy.DraftService;
+import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.policy.calendar.ClosureView;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.review.ChangeLine;
 import org.candour.config.review.DraftComparison;
 import org.candour.domain.framework.Framework;
 import org.candour.domain.pathway.ReviewType;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.PageResponses;
 import org.candour.web.policy.parts.DraftLoader;
@@ -31,25 +30,23 @@ import org.candour.web.policy.parts.OpenDraft;
 @Path("p/{partnership}/policy/draft/pathway")
 @Controller
 @RequestScoped
-public class PathwayController {
+public class PathwayController extends AbstractController {
   @Inject DraftLoader drafts;
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+  @Inject ClosureService closureService;
+  @Inject DraftService draftService;
 
   @GET
   public Response show(
-      @PathParam("partnership") String partnership,
       @QueryParam("at") @DefaultValue("") String at,
-      @QueryParam("saved") @DefaultValue("") String saved,
-      @Context SecurityContext security) {
-    OpenDraft draft = drafts.open(partnership, security);
+      @QueryParam("saved") @DefaultValue("") String saved) {
+    OpenDraft draft = drafts.open(caller());
     Optional<Framework> framework = draft.read().lenientFramework();
     Optional<ReviewType> review = framework.flatMap(read -> EditorHeader.reviewAt(read, at));
     if (review.isEmpty()) {
       return PageResponses.redirectTo(draft.chaptersUrl());
     }
     ClosureView calendar =
-        casework.closures().view(draft.caller().who()).orElseThrow(NotFoundException::new);
+        closureService.view(draft.caller().who()).orElseThrow(NotFoundException::new);
     return pages.show(
         "policy/builder/pathway.vm",
         draft.page(review.get().name(), Link.to("Change your policy", draft.chaptersUrl())),
@@ -74,8 +71,7 @@ public class PathwayController {
   }
 
   private Optional<ParsedDraft> parsed(OpenDraft draft, int revision) {
-    return casework
-        .drafts()
+    return draftService
         .text(draft.caller().who(), draft.draft().draft().id(), revision)
         .map(policy -> drafts.read(draft.caller(), policy.text()));
   }

@@ -6,37 +6,28 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.calendar.ClosureService;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /** Lists a partnership's non-working days. */
 @Path("p/{partnership}/calendar")
 @Controller
 @RequestScoped
-public class CalendarController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class CalendarController extends AbstractController {
+  @Inject ClosureService closureService;
 
   @GET
-  public Response list(
-      @PathParam("partnership") String partnership,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     return pages.show(
         "calendar/calendar.vm",
         CalendarUrls.page(caller, CalendarUrls.TITLE).withBanner(FlashMessage.textFor(done)),
         CalendarPage.of(
-            casework.closures().view(caller.who()).orElseThrow(NotFoundException::new), caller));
+            closureService.view(caller.who()).orElseThrow(NotFoundException::new), caller));
   }
 }

@@ -7,22 +7,20 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
+import org.candour.application.policy.calendar.ClosureService;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.rule.Reason;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -35,27 +33,23 @@ import org.candour.web.meetings.AffectedMeetings;
 @Path("p/{partnership}/calendar/close")
 @Controller
 @RequestScoped
-public class CloseDaysController {
+public class CloseDaysController extends AbstractController {
   private static final String TITLE = "Add non-working days";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject ClosureService closureService;
+  @Inject ListService listService;
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return showForm(200, new CloseDaysForm(enter(security), FormData.empty()), List.of());
+  public Response form() {
+    return showForm(200, new CloseDaysForm(enter(), FormData.empty()), List.of());
   }
 
   @POST
   @HasPreview
   @RateLimited(RateLimit.COMPARISON)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
-    CloseDaysForm form = new CloseDaysForm(enter(security), formData);
+    CloseDaysForm form = new CloseDaysForm(enter(), formData);
     List<FieldError> wrong = form.errors();
     FormStage stage = FormStage.of(formData, wrong);
     if (stage == FormStage.FORM) {
@@ -63,7 +57,7 @@ public class CloseDaysController {
     }
     if (stage == FormStage.CHECK) {
       return OutcomePage.of(
-          casework.closures().forecastImpact(form.caller().who(), form.command()),
+          closureService.forecastImpact(form.caller().who(), form.command()),
           impact ->
               pages.show(
                   "calendar/close-check.vm",
@@ -72,9 +66,8 @@ public class CloseDaysController {
           (status, reasons) -> showRefusal(status, form, reasons));
     }
     return OutcomePage.of(
-        casework
-            .closures()
-            .execute(form.caller().who(), form.command(), CommandOptionFields.options(formData)),
+        closureService.execute(
+            form.caller().who(), form.command(), CommandOptionFields.options(formData)),
         view -> PageResponses.redirectTo(CalendarUrls.all(form.caller()), FlashMessage.RECORDED),
         (status, reasons) -> showRefusal(status, form, reasons));
   }
@@ -82,8 +75,8 @@ public class CloseDaysController {
   private List<Link> scheduledMeetings(Caller caller, ClosureImpact impact) {
     return AffectedMeetings.links(
         caller,
-        casework.lists().meetings(caller.who()),
-        casework.now(),
+        listService.meetings(caller.who()),
+        now(),
         (body, day) -> !day.isBefore(impact.from()) && !day.isAfter(impact.until()));
   }
 
@@ -92,8 +85,8 @@ public class CloseDaysController {
   }
 
   /** Resolves the caller, responding with 404 if they may not close days. */
-  private Caller enter(SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  private Caller enter() {
+    Caller caller = caller();
     if (!caller.inBusinessUnit()) {
       throw new NotFoundException();
     }

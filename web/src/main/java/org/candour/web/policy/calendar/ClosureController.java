@@ -8,25 +8,23 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CalendarCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.policy.calendar.ClosureImpact;
+import org.candour.application.policy.calendar.ClosureService;
 import org.candour.application.policy.calendar.ClosureView;
 import org.candour.domain.rule.Reason;
 import org.candour.engine.calendar.Closure;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -38,32 +36,27 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/calendar/{place: \\d{1,9}}")
 @Controller
 @RequestScoped
-public class ClosureController {
+public class ClosureController extends AbstractController {
   static final String REASON = "reason";
   static final String ANSWER = "answer";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject ClosureService closureService;
 
   @PathParam("place")
   long place;
 
   @GET
   @RateLimited(RateLimit.COMPARISON)
-  public Response form(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form() {
+    Caller caller = caller();
     return show(200, caller, FormData.empty(), List.of());
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     Closure closure = closure(view(caller));
     List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
@@ -75,10 +68,8 @@ public class ClosureController {
       return show(422, caller, formData, wrong);
     }
     return OutcomePage.of(
-        casework
-            .closures()
-            .execute(
-                caller.who(), command(closure, formData), CommandOptionFields.options(formData)),
+        closureService.execute(
+            caller.who(), command(closure, formData), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 CalendarUrls.all(caller),
@@ -109,8 +100,7 @@ public class ClosureController {
   }
 
   private ClosureView view(Caller caller) {
-    return casework
-        .closures()
+    return closureService
         .view(caller.who())
         .filter(ClosureView::manages)
         .orElseThrow(NotFoundException::new);
@@ -124,7 +114,7 @@ public class ClosureController {
     ClosureView view = view(caller);
     Closure closure = closure(view);
     ClosureImpact impact =
-        casework.closures().forecastImpact(caller.who(), place).orElseThrow(NotFoundException::new);
+        closureService.forecastImpact(caller.who(), place).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "calendar/closure.vm",

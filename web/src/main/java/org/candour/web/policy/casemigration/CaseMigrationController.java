@@ -10,25 +10,24 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CaseMigrationCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.application.policy.casemigration.CaseMigrationService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
 import org.candour.proof.ByteString;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -45,30 +44,25 @@ import org.candour.web.common.form.OutcomePage;
 @Path("p/{partnership}/policy/versions/{version: [1-9]\\d{0,8}}/cases")
 @Controller
 @RequestScoped
-public class CaseMigrationController {
+public class CaseMigrationController extends AbstractController {
   /** The actions that the version's approver may also take. */
   private static final Set<String> DRY_RUN_ACTIONS = Set.of("try", "stop-trying");
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject DryRunService dryRunService;
+  @Inject CaseMigrationService caseMigrationService;
+  @Inject VersionService versionService;
 
   @PathParam("version")
   int version;
 
   @GET
-  public Response show(
-      @QueryParam("page") @DefaultValue("1") int page, @Context SecurityContext security) {
-    return show(
-        200, callers.requireCaller(partnership, security), Math.max(1, page), Set.of(), List.of());
+  public Response show(@QueryParam("page") @DefaultValue("1") int page) {
+    return show(200, caller(), Math.max(1, page), Set.of(), List.of());
   }
 
   @POST
-  public Response act(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response act(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     VersionView view = version(caller);
     if (!caller.inBusinessUnit()
@@ -77,8 +71,7 @@ public class CaseMigrationController {
     }
     return switch (formData.text("do")) {
       case "try" -> {
-        if (casework
-            .trials()
+        if (dryRunService
             .begin(caller.who(), DryRunService.version(version), text(view))
             .isEmpty()) {
           throw new NotFoundException();
@@ -86,11 +79,11 @@ public class CaseMigrationController {
         yield redirectToSelf(caller);
       }
       case "stop-trying" -> {
-        casework.trials().stop(caller.who(), DryRunService.version(version));
+        dryRunService.stop(caller.who(), DryRunService.version(version));
         yield redirectToSelf(caller);
       }
       case "stop-moving" -> {
-        casework.moves().stop(caller.who(), version);
+        caseMigrationService.stop(caller.who(), version);
         yield redirectToSelf(caller);
       }
       default -> migrate(caller, formData);
@@ -109,12 +102,10 @@ public class CaseMigrationController {
     }
     List<String> chosen = formData.is("do", "move-all") ? List.of() : ticked;
     return OutcomePage.of(
-        casework
-            .moves()
-            .begin(
-                caller.who(),
-                new CaseMigrationCommand.MoveCases(version, chosen),
-                CommandOptionFields.options(formData)),
+        caseMigrationService.begin(
+            caller.who(),
+            new CaseMigrationCommand.MoveCases(version, chosen),
+            CommandOptionFields.options(formData)),
         begun -> redirectToSelf(caller),
         (status, reasons) -> show(status, caller, 1, Set.copyOf(ticked), reasons));
   }
@@ -133,8 +124,7 @@ public class CaseMigrationController {
 
   /** Loads a version that has a text, either published or sent for approval. */
   private VersionView version(Caller caller) {
-    return casework
-        .versions()
+    return versionService
         .find(caller.who(), version)
         .filter(versionView -> versionView.policy().isPresent())
         .orElseThrow(NotFoundException::new);
@@ -170,11 +160,10 @@ public class CaseMigrationController {
             .failing(!against.isEmpty()),
         CaseMigrationPage.of(
             asked,
-            casework
-                .trials()
+            dryRunService
                 .view(caller.who(), DryRunService.version(version))
                 .filter(tried -> tried.textHash().equals(text(view).sha256())),
-            casework.moves().view(caller.who(), version)));
+            caseMigrationService.view(caller.who(), version)));
   }
 
   /** Explains why no case can be migrated to the version today; empty if cases can be. */

@@ -7,25 +7,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.RedirectionException;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.net.URI;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.DryRunView;
 import org.candour.config.FrameworkReader;
 import org.candour.proof.ByteString;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
@@ -34,13 +31,9 @@ import org.candour.web.common.form.FormData;
 @Path("p/{partnership}/policy/draft/trial")
 @Controller
 @RequestScoped
-public class DraftDryRunController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class DraftDryRunController extends AbstractController {
+  @Inject DryRunService dryRunService;
+  @Inject DraftService draftService;
 
   /**
    * View model of a draft's dry run.
@@ -58,10 +51,10 @@ public class DraftDryRunController {
       DryRunPage trial) {}
 
   @GET
-  public Response show(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response show() {
+    Caller caller = caller();
     DraftView draft = draft(caller);
-    Optional<DryRunView> tried = casework.trials().view(caller.who(), name(draft));
+    Optional<DryRunView> tried = dryRunService.view(caller.who(), name(draft));
     String base = Urls.of("p", partnership);
     return pages.show(
         "casemigration/draft.vm",
@@ -77,12 +70,12 @@ public class DraftDryRunController {
   }
 
   @POST
-  public Response act(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response act(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     DraftView draft = draft(caller);
     if (new FormData(sent).is("do", "stop-trying")) {
-      casework.trials().stop(caller.who(), name(draft));
-    } else if (casework.trials().begin(caller.who(), name(draft), text(draft)).isEmpty()) {
+      dryRunService.stop(caller.who(), name(draft));
+    } else if (dryRunService.begin(caller.who(), name(draft), text(draft)).isEmpty()) {
       throw new NotFoundException();
     }
     return PageResponses.redirectTo(draftUrl() + "/trial");
@@ -100,8 +93,7 @@ public class DraftDryRunController {
     if (!caller.inBusinessUnit() && !caller.scrutineer()) {
       throw new NotFoundException();
     }
-    return casework
-        .drafts()
+    return draftService
         .open(caller.who())
         .orElseThrow(
             () -> new RedirectionException(Response.Status.SEE_OTHER, URI.create(draftUrl())));

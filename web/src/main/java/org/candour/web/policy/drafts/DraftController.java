@@ -7,25 +7,25 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.candour.application.Casework;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
+import org.candour.application.policy.TemplateService;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -38,23 +38,17 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/policy/draft")
 @Controller
 @RequestScoped
-public class DraftController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class DraftController extends AbstractController {
+  @Inject DraftService draftService;
+  @Inject VersionService versionService;
+  @Inject TemplateService templateService;
   @Inject DraftUndoHandler undo;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done,
-      @Context UriInfo here,
-      @Context SecurityContext security) {
+  public Response show(@QueryParam("done") @Nullable String done, @Context UriInfo here) {
     return show(
         200,
-        callers.requireCaller(partnership, security),
+        caller(),
         FlashMessage.textFor(done),
         List.of(),
         List.of(),
@@ -62,12 +56,12 @@ public class DraftController {
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     boolean meansPart = formData.is("do", "begin") && !formData.text("at").isEmpty();
     String part = PolicyUrls.part(caller, formData.text("at"), formData.text("rule"));
-    if (meansPart && caller.inBusinessUnit() && casework.drafts().open(caller.who()).isPresent()) {
+    if (meansPart && caller.inBusinessUnit() && draftService.open(caller.who()).isPresent()) {
       return PageResponses.redirectTo(part);
     }
     if (formData.is("do", "undo")) {
@@ -81,7 +75,7 @@ public class DraftController {
     }
     PolicyDraftCommand command = command(formData);
     Outcome<DraftView> outcome =
-        casework.drafts().execute(caller.who(), command, CommandOptionFields.options(formData));
+        draftService.execute(caller.who(), command, CommandOptionFields.options(formData));
     List<MergeConflictView> clashes =
         outcome instanceof Outcome.Changed<DraftView> changed
             ? MergeConflictView.all(changed.current(), updateTargetText(caller))
@@ -114,11 +108,10 @@ public class DraftController {
 
   /** Returns the text of the version that the draft would be updated to. */
   private String updateTargetText(Caller caller) {
-    return casework
-        .drafts()
+    return draftService
         .open(caller.who())
         .flatMap(DraftView::following)
-        .flatMap(version -> casework.versions().find(caller.who(), version))
+        .flatMap(version -> versionService.find(caller.who(), version))
         .flatMap(VersionView::policy)
         .map(PolicyText::text)
         .orElse("");
@@ -178,7 +171,7 @@ public class DraftController {
       List<FieldError> errors,
       List<MergeConflictView> clashes,
       FormData formData) {
-    if (!casework.drafts().maySeeDrafts(caller.who())) {
+    if (!draftService.maySeeDrafts(caller.who())) {
       throw new NotFoundException();
     }
     return pages.show(
@@ -187,10 +180,10 @@ public class DraftController {
         PolicyUrls.page(caller, "Draft of your policy").failing(!errors.isEmpty()).withBanner(done),
         DraftPage.of(
             caller,
-            casework.drafts().open(caller.who()),
-            casework.drafts().all(caller.who()),
-            casework.versions().all(caller.who()),
-            casework.templates().all(caller.who()),
+            draftService.open(caller.who()),
+            draftService.all(caller.who()),
+            versionService.all(caller.who()),
+            templateService.all(caller.who()),
             errors,
             clashes,
             formData));

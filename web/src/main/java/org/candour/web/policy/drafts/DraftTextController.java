@@ -9,29 +9,28 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.candour.application.Casework;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.DraftRow;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.PolicyImportResult;
+import org.candour.application.policy.VersionService;
 import org.candour.http.MaxBodySize;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.CommandOptionFields;
@@ -44,24 +43,19 @@ import org.candour.web.policy.DraftRevisionToken;
 @Path("p/{partnership}/policy/draft/text")
 @Controller
 @RequestScoped
-public class DraftTextController {
+public class DraftTextController extends AbstractController {
   /** The body size limit: URL encoding can triple a text of a million characters. */
   private static final int MAX_BODY_BYTES = 3 * 1024 * 1024 + 64 * 1024;
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject DraftService draftService;
+  @Inject VersionService versionService;
 
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response show(
       @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String what,
-      @QueryParam("part") @DefaultValue("") String part,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("part") @DefaultValue("") String part) {
+    Caller caller = caller();
     DraftView draft = open(caller);
     DraftTextSelector text = new DraftTextSelector(what, part);
     return show(
@@ -79,11 +73,8 @@ public class DraftTextController {
   @AcceptsFileUpload
   @MaxBodySize(MAX_BODY_BYTES)
   @RateLimited(RateLimit.POLICY)
-  public Response save(
-      MultivaluedMap<String, String> sent,
-      @Context HttpServletRequest http,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response save(MultivaluedMap<String, String> sent, @Context HttpServletRequest http) {
+    Caller caller = caller();
     DraftView draft = open(caller);
     FormData formData = new FormData(sent);
     if (!formData.is("by", UploadedPolicyText.FIELD)) {
@@ -104,7 +95,7 @@ public class DraftTextController {
         draft,
         formData,
         file.text(),
-        casework.drafts().mergeImport(caller.who(), draft, applyText(formData, file.text())));
+        draftService.mergeImport(caller.who(), draft, applyText(formData, file.text())));
   }
 
   /** Saves the text, unless an outdated text was pasted over the one that the form showed. */
@@ -114,10 +105,9 @@ public class DraftTextController {
         formData.is(DraftTextPage.ASKED, "yes")
             ? Optional.empty()
             : formData.is(DraftTextPage.KEEPS, UploadedPolicyText.FIELD)
-                ? Optional.of(casework.drafts().mergeImport(caller.who(), draft, made))
-                : casework
-                    .drafts()
-                    .mergeImport(caller.who(), draft, shownRevision(draft, formData), made);
+                ? Optional.of(draftService.mergeImport(caller.who(), draft, made))
+                : draftService.mergeImport(
+                    caller.who(), draft, shownRevision(draft, formData), made);
     return old.map(result -> saveInferringBase(caller, draft, formData, written, result))
         .orElseGet(() -> save(caller, draft, formData, written));
   }
@@ -188,7 +178,7 @@ public class DraftTextController {
   private List<MergeConflictView> missingChanges(
       DraftView draft, FormData formData, String written, PolicyImportResult old) {
     return applyText(formData, written).apply(draft.policy()).stream()
-        .flatMap(alone -> casework.versions().between(alone, old.policy()).stream())
+        .flatMap(alone -> versionService.between(alone, old.policy()).stream())
         .map(
             changedSentence ->
                 new MergeConflictView(
@@ -214,8 +204,7 @@ public class DraftTextController {
     DraftTextSelector selector = selector(formData);
     int seen = shownRevision(draft, formData);
     PolicyText old =
-        casework
-            .drafts()
+        draftService
             .text(caller.who(), draft.draft().id(), seen)
             .orElseThrow(NotFoundException::new);
     String text =
@@ -231,9 +220,8 @@ public class DraftTextController {
   private Response save(Caller caller, FormData formData, Submission written, FlashMessage saved) {
     DraftTextSelector selector = written.what();
     Outcome<DraftView> outcome =
-        casework
-            .drafts()
-            .execute(caller.who(), written.command(), CommandOptionFields.options(formData));
+        draftService.execute(
+            caller.who(), written.command(), CommandOptionFields.options(formData));
     if (outcome instanceof Outcome.Changed<DraftView> changed) {
       return show(
           409,
@@ -243,8 +231,7 @@ public class DraftTextController {
           selector.whole().of(changed.current().policy()).orElse(""),
           MergeConflictView.all(
               changed.current(),
-              casework
-                  .drafts()
+              draftService
                   .text(caller.who(), written.draft().id(), changed.current().draft().revision())
                   .map(PolicyText::text)
                   .orElse("")),
@@ -274,7 +261,7 @@ public class DraftTextController {
   private DraftView open(Caller caller) {
     return Optional.of(caller)
         .filter(Caller::inBusinessUnit)
-        .flatMap(otherCaller -> casework.drafts().open(otherCaller.who()))
+        .flatMap(otherCaller -> draftService.open(otherCaller.who()))
         .orElseThrow(NotFoundException::new);
   }
 

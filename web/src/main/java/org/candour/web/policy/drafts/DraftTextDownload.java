@@ -6,33 +6,27 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.nio.charset.StandardCharsets;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /** Downloads the draft as YAML. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/policy/draft/text/file")
 @RequestScoped
-public class DraftTextDownload {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
+public class DraftTextDownload extends AbstractController {
+  @Inject DraftService draftService;
 
   @GET
   public Response file(
-      @PathParam("partnership") String partnership,
       @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String what,
-      @QueryParam("part") @DefaultValue("") String part,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
-    DraftView draft = casework.drafts().open(caller.who()).orElseThrow(NotFoundException::new);
+      @QueryParam("part") @DefaultValue("") String part) {
+    Caller caller = caller();
+    DraftView draft = draftService.open(caller.who()).orElseThrow(NotFoundException::new);
     DraftTextSelector text = new DraftTextSelector(what, part);
     String kind = part.isEmpty() ? DraftTextSelector.POLICY : part.replaceAll("[^a-z0-9]+", "-");
     String name =

@@ -7,35 +7,29 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.VersionService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
+import org.candour.web.common.AbstractController;
 
 /** Compares two policy texts, each of which is a version, the draft or a template. */
 @Path("p/{partnership}/policy/versions/compare")
 @Controller
 @RequestScoped
-public class PolicyCompareController {
+public class PolicyCompareController extends AbstractController {
+  @Inject VersionService versionService;
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
 
   @GET
   @RateLimited(RateLimit.POLICY)
   public Response compare(
-      @PathParam("partnership") String partnership,
       @QueryParam("from") @DefaultValue("") String from,
-      @QueryParam("to") @DefaultValue(ComparablePolicyTexts.DRAFT) String to,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("to") @DefaultValue(ComparablePolicyTexts.DRAFT) String to) {
+    Caller caller = caller();
     ComparablePolicyTexts texts = new ComparablePolicyTexts(casework, caller);
     ComparablePolicyTexts.Text older = texts.of(from).orElseThrow(NotFoundException::new);
     ComparablePolicyTexts.Text newer = texts.of(to).orElseThrow(NotFoundException::new);
@@ -46,7 +40,7 @@ public class PolicyCompareController {
             caller,
             older,
             newer,
-            casework.versions().between(older.policy(), newer.policy()),
+            versionService.between(older.policy(), newer.policy()),
             texts.choices()));
   }
 }

@@ -9,23 +9,21 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
+import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.config.review.DraftComparison;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -38,29 +36,24 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/policy/proposals/{version: \\d{1,6}}")
 @Controller
 @RequestScoped
-public class ProposalController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class ProposalController extends AbstractController {
+  @Inject VersionService versionService;
+  @Inject DryRunService dryRunService;
 
   @PathParam("version")
   int version;
 
   @GET
   @RateLimited(RateLimit.POLICY)
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     return show(200, caller, FlashMessage.textFor(done), FormData.empty(), List.of());
   }
 
   @POST
   @RateLimited(RateLimit.POLICY)
-  public Response answer(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response answer(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     boolean approves = formData.is("answer", "approve");
     if (!approves && !formData.is("answer", "return")) {
@@ -77,7 +70,7 @@ public class ProposalController {
             : new PolicyVersionCommand.ReturnVersion(
                 version, formData.text("text"), formData.text("reason"));
     return OutcomePage.of(
-        casework.versions().execute(caller.who(), command, CommandOptionFields.options(formData)),
+        versionService.execute(caller.who(), command, CommandOptionFields.options(formData)),
         after ->
             PageResponses.redirectTo(
                 PolicyUrls.versions(caller),
@@ -96,8 +89,7 @@ public class ProposalController {
   private Response show(
       int status, Caller caller, String done, FormData formData, List<FieldError> errors) {
     VersionView view =
-        casework
-            .versions()
+        versionService
             .find(caller.who(), version)
             .filter(versionView -> versionView.proposed().isPresent())
             .orElseThrow(NotFoundException::new);
@@ -110,14 +102,14 @@ public class ProposalController {
         ProposalPage.of(
             caller,
             view,
-            casework.versions().approvers(caller.who(), view.writers()).isEmpty(),
+            versionService.approvers(caller.who(), view.writers()).isEmpty(),
             impact(caller, view),
             formData,
             errors));
   }
 
   private ProposalPage.Impact impact(Caller caller, VersionView view) {
-    VersionService versions = casework.versions();
+    VersionService versions = versionService;
     Optional<PolicyText> before =
         versions.find(caller.who(), view.basedOn()).flatMap(VersionView::policy);
     return new ProposalPage.Impact(
@@ -131,7 +123,7 @@ public class ProposalController {
             .flatMap(was -> view.policy().flatMap(is -> DraftComparison.of(was.text(), is.text())))
             .map(
                 comparison ->
-                    ChangeSummary.of(comparison, casework.trials().preview(caller.who(), view)))
+                    ChangeSummary.of(comparison, dryRunService.preview(caller.who(), view)))
             .orElse(ChangeSummary.none()));
   }
 }

@@ -7,11 +7,8 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
@@ -28,14 +24,16 @@ import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
 import org.candour.application.common.store.policy.RevisionRow;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
+import org.candour.application.policy.VersionService;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.tenancy.PersonId;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.DateInput;
@@ -52,31 +50,27 @@ import org.candour.web.policy.parts.QuestionView;
 @Path("p/{partnership}/policy/draft/proposal")
 @Controller
 @RequestScoped
-public class SubmitDraftController {
+public class SubmitDraftController extends AbstractController {
   private static final int MAX_SUMMARY_LENGTH = 4000;
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+  @Inject VersionService versionService;
+  @Inject DraftService draftService;
   @Inject DraftLoader drafts;
   @Inject DraftReviewer reviewer;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
   @RateLimited(RateLimit.POLICY)
-  public Response form(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response form() {
+    Caller caller = caller();
     DraftView draft = open(caller);
-    LocalDate earliest = casework.versions().earliestStart(caller.who());
+    LocalDate earliest = versionService.earliestStart(caller.who());
     FormData previous = ResubmissionDefaults.of(draft, earliest);
-    OpenDraft open = drafts.open(partnership, security);
+    OpenDraft open = drafts.open(caller());
     return show(
         200,
         open,
         Map.of(),
-        previous.fields().isEmpty() && earliest.equals(LondonTime.dayOf(casework.now()))
+        previous.fields().isEmpty() && earliest.equals(LondonTime.dayOf(now()))
             ? ResubmissionDefaults.startingOn(earliest)
             : previous,
         open.read().frameworkErrors().isEmpty()
@@ -88,13 +82,13 @@ public class SubmitDraftController {
 
   @POST
   @RateLimited(RateLimit.TRIAL)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     DraftView draft = open(caller);
     FormData formData = new FormData(sent);
     DateInput from = DateInput.read("from", formData);
     List<FieldError> errors = validate(formData, from);
-    OpenDraft open = drafts.open(partnership, security);
+    OpenDraft open = drafts.open(caller());
     int seen = DraftRevisionToken.parse(formData.text("revision"), draft.draft());
     DraftReviewer.Answered answered =
         seen == draft.draft().revision()
@@ -105,21 +99,19 @@ public class SubmitDraftController {
     }
     LocalDate day = from.when().orElseThrow().day();
     return OutcomePage.of(
-        casework
-            .versions()
-            .execute(
-                caller.who(),
-                new PolicyVersionCommand.SendDraft(
-                    draft.draft().id(),
-                    save(open, seen, answered.policy()),
-                    day,
-                    formData.text("summary")),
-                CommandOptionFields.options(formData)),
+        versionService.execute(
+            caller.who(),
+            new PolicyVersionCommand.SendDraft(
+                draft.draft().id(),
+                save(open, seen, answered.policy()),
+                day,
+                formData.text("summary")),
+            CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 PolicyUrls.proposal(caller, view.version()), FlashMessage.SENT_FOR_APPROVAL),
         (status, reasons) ->
-            show(status, drafts.open(partnership, security), Map.of(), formData, errors(reasons)));
+            show(status, drafts.open(caller()), Map.of(), formData, errors(reasons)));
   }
 
   /**
@@ -133,7 +125,7 @@ public class SubmitDraftController {
     PolicyDraftCommand revise =
         new PolicyDraftCommand.ReviseDraft(
             open.draft().draft().id(), seen, answered.text(), answered.examples());
-    return casework.drafts().execute(open.caller().who(), revise, CommandOptions.now())
+    return draftService.execute(open.caller().who(), revise, CommandOptions.now())
                 instanceof Outcome.Done<DraftView> done
             && done.result().draft().revision() == seen + 1
         ? seen + 1
@@ -193,7 +185,7 @@ public class SubmitDraftController {
   private DraftView open(Caller caller) {
     return Optional.of(caller)
         .filter(Caller::inBusinessUnit)
-        .flatMap(otherCaller -> casework.drafts().open(otherCaller.who()))
+        .flatMap(otherCaller -> draftService.open(otherCaller.who()))
         .orElseThrow(NotFoundException::new);
   }
 
@@ -222,12 +214,12 @@ public class SubmitDraftController {
         SubmitDraftPage.of(
             caller,
             draft,
-            casework.versions().approvers(caller.who(), writers(caller, draft)),
-            casework.versions().changesNothing(caller.who(), draft),
-            casework.versions().changes(caller.who(), draft),
-            casework.versions().revertingVersions(caller.who(), draft),
+            versionService.approvers(caller.who(), writers(caller, draft)),
+            versionService.changesNothing(caller.who(), draft),
+            versionService.changes(caller.who(), draft),
+            versionService.revertingVersions(caller.who(), draft),
             review,
-            casework.versions().earliestStart(caller.who()),
+            versionService.earliestStart(caller.who()),
             formData,
             errors));
   }

@@ -10,21 +10,21 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.TemplateService;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.config.UploadContext;
 import org.candour.config.form.ParsedDraft;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -38,25 +38,21 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/policy/versions")
 @Controller
 @RequestScoped
-public class VersionsController {
+public class VersionsController extends AbstractController {
+  @Inject VersionService versionService;
+  @Inject TemplateService templateService;
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
-  public Response all(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response all(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     return pages.show(
         "policy/drafts/versions.vm",
         PolicyUrls.page(caller, "Versions").withBanner(FlashMessage.textFor(done)),
         VersionsPage.of(
             caller,
-            casework.versions().all(caller.who()),
-            casework.templates().all(caller.who()),
+            versionService.all(caller.who()),
+            templateService.all(caller.who()),
             new ComparablePolicyTexts(casework, caller).choices()));
   }
 
@@ -67,9 +63,8 @@ public class VersionsController {
   public Response show(
       @PathParam("version") int version,
       @QueryParam("section") @DefaultValue("") String section,
-      @QueryParam("q") @DefaultValue("") String query,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("q") @DefaultValue("") String query) {
+    Caller caller = caller();
     VersionView view = version(caller, version);
     String text = view.policy().orElseThrow(NotFoundException::new).text();
     ParsedDraft read =
@@ -89,33 +84,28 @@ public class VersionsController {
   }
 
   private VersionView version(Caller caller, int version) {
-    return casework.versions().find(caller.who(), version).orElseThrow(NotFoundException::new);
+    return versionService.find(caller.who(), version).orElseThrow(NotFoundException::new);
   }
 
   @GET
   @Path("{version: \\d{1,6}}/withdrawal")
   @RateLimited(RateLimit.POLICY)
-  public Response withdrawal(@PathParam("version") int version, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response withdrawal(@PathParam("version") int version) {
+    Caller caller = caller();
     return withdrawal(200, caller, version, FormData.empty(), List.of());
   }
 
   @POST
   @Path("{version: \\d{1,6}}/withdrawal")
   @RateLimited(RateLimit.POLICY)
-  public Response withdraw(
-      @PathParam("version") int version,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response withdraw(@PathParam("version") int version, MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     return OutcomePage.of(
-        casework
-            .versions()
-            .execute(
-                caller.who(),
-                new PolicyVersionCommand.WithdrawVersion(version, formData.text("reason")),
-                CommandOptionFields.options(formData)),
+        versionService.execute(
+            caller.who(),
+            new PolicyVersionCommand.WithdrawVersion(version, formData.text("reason")),
+            CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(PolicyUrls.versions(caller), FlashMessage.VERSION_WITHDRAWN),
         (status, reasons) ->
@@ -140,10 +130,6 @@ public class VersionsController {
         "policy/drafts/withdrawal.vm",
         PolicyUrls.belowVersions(caller, "Withdraw version " + version).failing(!errors.isEmpty()),
         VersionWithdrawalPage.of(
-            caller,
-            view,
-            casework.versions().survivingChanges(caller.who(), view),
-            formData,
-            errors));
+            caller, view, versionService.survivingChanges(caller.who(), view), formData, errors));
   }
 }

@@ -5,8 +5,8 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.NotFoundException;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.DraftService;
 import org.candour.config.form.FormErrorFormatter;
 import org.candour.config.form.ParsedDraft;
 import org.candour.config.prose.PolicyChanges;
@@ -17,7 +17,7 @@ import org.candour.config.prose.PolicyChanges.Changed;
  */
 @ApplicationScoped
 public class ChangeSavedPageFactory {
-  @Inject Casework casework;
+  @Inject DraftService draftService;
   @Inject DraftLoader drafts;
 
   ChangeSavedPage page(OpenDraft draft, SectionEditRequest request, String revision) {
@@ -58,8 +58,7 @@ public class ChangeSavedPageFactory {
   }
 
   private PolicyText text(OpenDraft draft, int revision) {
-    return casework
-        .drafts()
+    return draftService
         .text(draft.caller().who(), draft.draft().draft().id(), revision)
         .orElseThrow(NotFoundException::new);
   }

@@ -9,27 +9,22 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import org.candour.config.prose.PolicyChapter;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 
 /** Shows the draft chapter by chapter, and searches all chapters. */
 @Path("p/{partnership}/policy/draft/chapters")
 @Controller
 @RequestScoped
-public class ChapterController {
+public class ChapterController extends AbstractController {
   @Inject DraftLoader drafts;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
-  public Response all(@Context UriInfo here, @Context SecurityContext security) {
-    OpenDraft draft = drafts.open(partnership, security);
+  public Response all(@Context UriInfo here) {
+    OpenDraft draft = drafts.open(caller());
     String wanted = new FormData(here.getQueryParameters()).text("q");
     return pages.show(
         "policy/parts/chapters.vm",
@@ -39,8 +34,8 @@ public class ChapterController {
 
   @GET
   @Path("{chapter}")
-  public Response show(@PathParam("chapter") String id, @Context SecurityContext security) {
-    OpenDraft draft = drafts.open(partnership, security);
+  public Response show(@PathParam("chapter") String id) {
+    OpenDraft draft = drafts.open(caller());
     PolicyChapter chapter =
         draft
             .read()

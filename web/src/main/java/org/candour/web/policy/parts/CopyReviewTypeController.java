@@ -6,11 +6,8 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +17,7 @@ import org.candour.config.form.NameValidator;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.form.ReviewCopy;
-import org.candour.web.common.PageResponses;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -29,7 +26,7 @@ import org.candour.web.common.form.FormData;
 @Path("p/{partnership}/policy/draft/another-review")
 @Controller
 @RequestScoped
-public class CopyReviewTypeController {
+public class CopyReviewTypeController extends AbstractController {
   private static final String LIKE = "like";
   private static final String NAME = "name";
   private static final String CATEGORY = "category";
@@ -40,10 +37,6 @@ public class CopyReviewTypeController {
 
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /**
    * View model of the form.
@@ -54,17 +47,17 @@ public class CopyReviewTypeController {
       String action, String back, String seen, List<PolicyFieldView> fields, ErrorSummary errors) {}
 
   @GET
-  public Response form(@Context SecurityContext security) {
+  public Response form() {
     return show(
         200,
-        drafts.open(partnership, security),
+        drafts.open(caller()),
         PolicyFormAdapter.initialFormData(Map.of(CATEGORY, List.of(USUAL_CATEGORY))),
         List.of());
   }
 
   @POST
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     EditablePolicy policy = saver.text(draft, DraftSaver.baseRevision(draft, formData));
     List<PolicyFieldError> errors = new ArrayList<>();
@@ -111,7 +104,7 @@ public class CopyReviewTypeController {
         formData,
         copy.text(),
         revision -> OpenDraft.withSaved(draft.pathwayUrl("reviews." + copy.id()), revision),
-        (status, against) -> show(status, drafts.open(partnership, security), formData, against));
+        (status, against) -> show(status, drafts.open(caller()), formData, against));
   }
 
   private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> errors) {

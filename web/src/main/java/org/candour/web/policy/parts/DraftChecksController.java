@@ -6,22 +6,19 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -30,27 +27,23 @@ import org.candour.web.common.form.FormData;
 @Path("p/{partnership}/policy/draft/checks")
 @Controller
 @RequestScoped
-public class DraftChecksController {
+public class DraftChecksController extends AbstractController {
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
   @Inject DraftReviewer reviewer;
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject VersionService versionService;
 
   @GET
   @RateLimited(RateLimit.POLICY)
-  public Response look(@Context SecurityContext security) {
-    return show(200, drafts.open(partnership, security), FormData.empty(), Map.of(), List.of());
+  public Response look() {
+    return show(200, drafts.open(caller()), FormData.empty(), Map.of(), List.of());
   }
 
   /** Applies the answer to one question, with the automatic repairs to the examples. */
   @POST
   @RateLimited(RateLimit.POLICY)
-  public Response fix(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response fix(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     if (DraftSaver.baseRevision(draft, formData) != draft.draft().draft().revision()) {
       return show(
@@ -72,20 +65,19 @@ public class DraftChecksController {
         formData,
         answered.policy(),
         revision -> draft.url() + "/checks",
-        (status, errors) ->
-            show(status, drafts.open(partnership, security), formData, Map.of(), errors));
+        (status, errors) -> show(status, drafts.open(caller()), formData, Map.of(), errors));
   }
 
   /** Returns what blocks the draft from being sent, apart from errors in its text. */
   private List<Link> blockers(OpenDraft draft) {
     TenantUser user = draft.caller().who();
     List<Link> blockers = new ArrayList<>();
-    if (casework.versions().changesNothing(user, draft.draft())) {
+    if (versionService.changesNothing(user, draft.draft())) {
       blockers.add(
           Link.to(
               "The draft is the same as your policy. Make a change first.", draft.chaptersUrl()));
     }
-    List<VersionView> versions = casework.versions().all(user);
+    List<VersionView> versions = versionService.all(user);
     versions.stream()
         .filter(versionView -> versionView.version() == draft.draft().base())
         .filter(versionView -> versionView.stands() == VersionView.Status.REPLACED)

@@ -6,32 +6,31 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.RedirectionException;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.net.URI;
 import java.time.InstantSource;
-import java.util.function.Function;
-import org.candour.application.Casework;
+import java.util.function.Supplier;
+import org.candour.application.PartnershipService;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.StoredFramework;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.config.UploadContext;
 import org.candour.config.form.ParsedDraft;
 import org.candour.domain.time.LondonTime;
-import org.candour.web.common.PageCallerResolver;
 
 /** Loads and parses the open draft for the business unit. */
 @ApplicationScoped
 public class DraftLoader {
-  @Inject PageCallerResolver callers;
-  @Inject Casework casework;
+
+  @Inject DraftService draftService;
+  @Inject PartnershipService partnershipService;
   @Inject InstantSource clock;
 
   /** Loads the draft. If there is none, redirects to the page that starts one. */
-  public OpenDraft open(String partnership, SecurityContext security) {
+  public OpenDraft open(Caller caller) {
     return open(
-        partnership,
-        security,
-        caller ->
+        caller,
+        () ->
             new RedirectionException(Response.Status.SEE_OTHER, URI.create(OpenDraft.url(caller))));
   }
 
@@ -39,11 +38,10 @@ public class DraftLoader {
    * Loads the draft for editing one section. If there is none, redirects to a page that starts one
    * and continues to that section.
    */
-  OpenDraft open(String partnership, SecurityContext security, SectionEditRequest request) {
+  OpenDraft open(Caller caller, SectionEditRequest request) {
     return open(
-        partnership,
-        security,
-        caller ->
+        caller,
+        () ->
             new RedirectionException(
                 Response.Status.SEE_OTHER,
                 URI.create(request.startDraftUrl(OpenDraft.url(caller)))));
@@ -53,19 +51,16 @@ public class DraftLoader {
    * Loads the draft for a form submission. If there is none, responds with 404, and the user is
    * shown their input.
    */
-  public OpenDraft openForWrite(String partnership, SecurityContext security) {
-    return open(partnership, security, caller -> new NotFoundException());
+  public OpenDraft openForWrite(Caller caller) {
+    return open(caller, () -> new NotFoundException());
   }
 
-  private OpenDraft open(
-      String partnership,
-      SecurityContext security,
-      Function<Caller, WebApplicationException> none) {
-    Caller caller = callers.requireCaller(partnership, security);
+  private OpenDraft open(Caller caller, Supplier<WebApplicationException> none) {
+
     if (!caller.inBusinessUnit()) {
       throw new NotFoundException();
     }
-    DraftView draft = casework.drafts().open(caller.who()).orElseThrow(() -> none.apply(caller));
+    DraftView draft = draftService.open(caller.who()).orElseThrow(none);
     return new OpenDraft(
         caller, draft, read(caller, draft.policy().text()), read(caller, base(caller, draft)));
   }
@@ -78,7 +73,7 @@ public class DraftLoader {
   }
 
   private String base(Caller caller, DraftView draft) {
-    return casework.partnerships().frameworks(caller.who()).stream()
+    return partnershipService.frameworks(caller.who()).stream()
         .filter(storedFramework -> storedFramework.version() == draft.base())
         .map(StoredFramework::text)
         .map(text -> text.utf8())

@@ -7,18 +7,16 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.candour.config.review.DraftQuestion;
 import org.candour.config.review.DraftQuestions;
-import org.candour.web.common.PageResponses;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -27,13 +25,9 @@ import org.candour.web.common.form.FormData;
 @Path("p/{partnership}/policy/draft/questions")
 @Controller
 @RequestScoped
-public class DraftQuestionsController {
+public class DraftQuestionsController extends AbstractController {
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /**
    * View model of the page.
@@ -49,14 +43,14 @@ public class DraftQuestionsController {
       ErrorSummary errors) {}
 
   @GET
-  public Response form(@Context UriInfo here, @Context SecurityContext security) {
-    OpenDraft draft = drafts.open(partnership, security);
+  public Response form(@Context UriInfo here) {
+    OpenDraft draft = drafts.open(caller());
     return show(200, draft, new FormData(here.getQueryParameters()), Map.of(), List.of());
   }
 
   @POST
-  public Response answer(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response answer(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     RaisedQuestions raised = RaisedQuestions.of(draft, formData);
     if (DraftSaver.baseRevision(draft, formData) != raised.revision()) {

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.casemigration.DryRunService;
 import org.candour.application.policy.casemigration.LiveCaseEffects;
 import org.candour.config.review.DraftComparison;
@@ -23,7 +23,8 @@ import org.candour.web.policy.ChangeSummary;
 /** Finds the questions about the open draft, and turns a form's answers into new text. */
 @ApplicationScoped
 public class DraftReviewer {
-  @Inject Casework casework;
+  @Inject DryRunService dryRunService;
+  @Inject VersionService versionService;
   @Inject DraftExamplePlayer player;
 
   /**
@@ -60,12 +61,10 @@ public class DraftReviewer {
     }
     Optional<DraftReview> review = review(draft, DraftExamplePlayer.PAGE_TIMEOUT);
     Optional<LiveCaseEffects> effects =
-        casework
-            .trials()
-            .preview(
-                draft.caller().who(),
-                DryRunService.draft(draft.draft().draft().id()),
-                ByteString.utf8(draft.draft().policy().text()));
+        dryRunService.preview(
+            draft.caller().who(),
+            DryRunService.draft(draft.draft().draft().id()),
+            ByteString.utf8(draft.draft().policy().text()));
     DraftQuestions questions =
         review.map(DraftReview::questions).orElseGet(() -> DraftQuestions.about(comparison.get()));
     return new View(
@@ -107,7 +106,7 @@ public class DraftReviewer {
 
   private Optional<DraftReview> review(OpenDraft draft, Duration timeout) {
     PolicyText policy = draft.draft().policy();
-    LocalDate since = casework.versions().firstEffectiveDate(draft.caller().who());
+    LocalDate since = versionService.firstEffectiveDate(draft.caller().who());
     return DraftComparison.of(draft.base(), draft.read())
         .flatMap(
             comparison ->

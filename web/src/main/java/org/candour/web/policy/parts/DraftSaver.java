@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
-import org.candour.application.Casework;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.PolicyDraftCommand;
 import org.candour.application.common.request.PolicyTextService;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.FormErrorFormatter;
@@ -34,7 +34,7 @@ import org.candour.web.policy.DraftRevisionToken;
  */
 @ApplicationScoped
 public class DraftSaver {
-  @Inject Casework casework;
+  @Inject DraftService draftService;
   @Inject DraftLoader drafts;
 
   /** Returns the revision that a form was based on. */
@@ -44,8 +44,7 @@ public class DraftSaver {
 
   /** Returns the draft's texts at a revision. */
   PolicyText policy(OpenDraft draft, int seen) {
-    return casework
-        .drafts()
+    return draftService
         .text(draft.caller().who(), draft.draft().draft().id(), seen)
         .orElseThrow(NotFoundException::new);
   }
@@ -128,16 +127,14 @@ public class DraftSaver {
       IntFunction<String> done,
       BiFunction<Integer, List<FieldError>, Response> again) {
     Outcome<DraftView> outcome =
-        casework
-            .drafts()
-            .execute(
-                draft.caller().who(),
-                new PolicyDraftCommand.ReviseDraft(
-                    draft.draft().draft().id(),
-                    baseRevision(draft, formData),
-                    policy.text(),
-                    policy.examples()),
-                CommandOptionFields.options(formData));
+        draftService.execute(
+            draft.caller().who(),
+            new PolicyDraftCommand.ReviseDraft(
+                draft.draft().draft().id(),
+                baseRevision(draft, formData),
+                policy.text(),
+                policy.examples()),
+            CommandOptionFields.options(formData));
     if (outcome instanceof Outcome.Changed<DraftView> quicker) {
       return again.apply(
           409, conflictErrors(draft, quicker.current(), baseRevision(draft, formData)));

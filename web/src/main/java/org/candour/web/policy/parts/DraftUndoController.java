@@ -6,11 +6,9 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.policy.DraftUndoHandler;
@@ -19,22 +17,19 @@ import org.candour.web.policy.DraftUndoHandler;
 @Path("p/{partnership}/policy/draft/undo")
 @Controller
 @RequestScoped
-public class DraftUndoController {
+public class DraftUndoController extends AbstractController {
   @Inject DraftLoader drafts;
   @Inject DraftUndoHandler undo;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   /** Redirects a GET to the draft, which lists the changes that can be undone. */
   @GET
-  public Response changes(@Context SecurityContext security) {
-    return PageResponses.redirectTo(drafts.open(partnership, security).url());
+  public Response changes() {
+    return PageResponses.redirectTo(drafts.open(caller()).url());
   }
 
   @POST
-  public Response undo(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response undo(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     String upTo = formData.text("upTo");
     return undo.undo(

@@ -6,11 +6,9 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +17,7 @@ import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicyFieldError;
 import org.candour.config.form.PolicyFormOption;
 import org.candour.config.review.OrganisationMerge;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -28,16 +27,12 @@ import org.candour.web.common.form.FormData;
 @Path("p/{partnership}/policy/draft/merge")
 @Controller
 @RequestScoped
-public class OrganisationMergeController {
+public class OrganisationMergeController extends AbstractController {
   private static final String FORMER = "organisation";
   private static final String SUCCESSOR = "into";
 
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /**
    * View model of the form.
@@ -49,17 +44,13 @@ public class OrganisationMergeController {
       String draft, String add, String seen, List<PolicyFieldView> fields, ErrorSummary errors) {}
 
   @GET
-  public Response form(@Context UriInfo here, @Context SecurityContext security) {
-    return show(
-        200,
-        drafts.open(partnership, security),
-        new FormData(here.getQueryParameters()),
-        List.of());
+  public Response form(@Context UriInfo here) {
+    return show(200, drafts.open(caller()), new FormData(here.getQueryParameters()), List.of());
   }
 
   @POST
-  public Response merge(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response merge(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     int seen = DraftSaver.baseRevision(draft, formData);
     EditablePolicy policy = saver.text(draft, seen);
@@ -75,8 +66,7 @@ public class OrganisationMergeController {
             formData,
             merge.applyTo(policy, saver.policy(draft, seen).examples()),
             revision -> draft.url() + "/checks",
-            (status, conflicts) ->
-                show(status, drafts.open(partnership, security), formData, conflicts))
+            (status, conflicts) -> show(status, drafts.open(caller()), formData, conflicts))
         : show(422, draft, formData, errors);
   }
 

@@ -12,7 +12,6 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.candour.config.form.PolicyFormSubmission;
 import org.candour.config.form.PolicySectionForm;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -39,22 +39,16 @@ import org.candour.web.common.savedforms.FormBodyFilter;
 @Path("p/{partnership}/policy/draft/part")
 @Controller
 @RequestScoped
-public class PolicySectionController {
+public class PolicySectionController extends AbstractController {
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject PageResponses pages;
   @Inject ChangeSavedPageFactory saved;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   public Response form(
-      @QueryParam("saved") @DefaultValue("") String revision,
-      @Context UriInfo here,
-      @Context SecurityContext security) {
+      @QueryParam("saved") @DefaultValue("") String revision, @Context UriInfo here) {
     SectionEditRequest request = SectionEditRequest.of(new FormData(here.getQueryParameters()));
-    OpenDraft draft = drafts.open(partnership, security, request);
+    OpenDraft draft = drafts.open(caller(), request);
     if (!revision.isEmpty()) {
       return pages.show(
           "policy/parts/saved.vm",
@@ -87,8 +81,8 @@ public class PolicySectionController {
   /** Shows the form when its action URL is requested. */
   @GET
   @Path("{spot}")
-  public Response form(@PathParam("spot") String spot, @Context SecurityContext security) {
-    return form(drafts.open(partnership, security), SectionEditRequest.of(spot), "");
+  public Response form(@PathParam("spot") String spot) {
+    return form(drafts.open(caller()), SectionEditRequest.of(spot), "");
   }
 
   private Response form(OpenDraft draft, SectionEditRequest request, String back) {
@@ -124,8 +118,8 @@ public class PolicySectionController {
   @POST
   @Path("{spot}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     SectionEditRequest request = SectionEditRequest.of(formData);
     int seen = DraftSaver.baseRevision(draft, formData);
@@ -139,7 +133,7 @@ public class PolicySectionController {
               unset.get().applyTo(policy.yaml()),
               PolicySectionRemoval.keepRuleOf(policy, request.at())),
           revision -> savedUrl(draft, request, formData, revision),
-          (status, against) -> showOnNewestRevision(status, security, request, formData, against));
+          (status, against) -> showOnNewestRevision(status, request, formData, against));
     }
     PolicyEditForm sheet = request.sheet(policy);
     PolicyFormAdapter typed = new PolicyFormAdapter(formData);
@@ -160,18 +154,13 @@ public class PolicySectionController {
             formData,
             YamlEdits.apply(policy.yaml(), edits),
             revision -> savedUrl(draft, request, formData, revision),
-            (status, against) ->
-                showOnNewestRevision(status, security, request, formData, against));
+            (status, against) -> showOnNewestRevision(status, request, formData, against));
   }
 
   /** Shows the form again against the newest revision, so that resubmitting succeeds. */
   private Response showOnNewestRevision(
-      int status,
-      SecurityContext security,
-      SectionEditRequest request,
-      FormData formData,
-      List<FieldError> against) {
-    OpenDraft now = drafts.open(partnership, security);
+      int status, SectionEditRequest request, FormData formData, List<FieldError> against) {
+    OpenDraft now = drafts.open(caller());
     return show(status, now, request, formData, now.draft().draft().revision(), against);
   }
 

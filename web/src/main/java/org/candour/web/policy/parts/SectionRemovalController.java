@@ -7,24 +7,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
+import org.candour.application.work.worklist.ListService;
 import org.candour.config.builder.StepBypass;
 import org.candour.config.error.FrameworkError;
 import org.candour.config.form.EditablePolicy;
 import org.candour.config.form.PolicySectionRemoval;
 import org.candour.config.pathway.PathwayGraph;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.ErrorSummary;
 import org.candour.web.common.form.FieldError;
@@ -35,7 +33,7 @@ import org.candour.web.meetings.AffectedMeetings;
 @Path("p/{partnership}/policy/draft/removal")
 @Controller
 @RequestScoped
-public class SectionRemovalController {
+public class SectionRemovalController extends AbstractController {
   /** The owner code prefixes that work lists use for each kind of responsible party. */
   private static final Map<String, List<String>> OWNERS =
       Map.of(
@@ -46,21 +44,17 @@ public class SectionRemovalController {
 
   @Inject DraftLoader drafts;
   @Inject DraftSaver saver;
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject ListService listService;
 
   @GET
-  public Response confirm(@Context UriInfo here, @Context SecurityContext security) {
-    OpenDraft draft = drafts.open(partnership, security);
+  public Response confirm(@Context UriInfo here) {
+    OpenDraft draft = drafts.open(caller());
     return show(200, draft, new FormData(here.getQueryParameters()), List.of());
   }
 
   @POST
-  public Response remove(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    OpenDraft draft = drafts.openForWrite(partnership, security);
+  public Response remove(MultivaluedMap<String, String> sent) {
+    OpenDraft draft = drafts.openForWrite(caller());
     FormData formData = new FormData(sent);
     String at = formData.text("at");
     int seen = DraftSaver.baseRevision(draft, formData);
@@ -78,7 +72,7 @@ public class SectionRemovalController {
                     .returnUrl(formData)
                     .orElse(draft.sectionUrl(EditablePolicy.parentPath(at), "")),
                 revision),
-        (status, errors) -> show(status, drafts.open(partnership, security), formData, errors));
+        (status, errors) -> show(status, drafts.open(caller()), formData, errors));
   }
 
   private Response show(int status, OpenDraft draft, FormData formData, List<FieldError> errors) {
@@ -127,8 +121,8 @@ public class SectionRemovalController {
   private List<Link> meetings(OpenDraft draft, String at) {
     return AffectedMeetings.links(
         draft.caller(),
-        casework.lists().meetings(draft.caller().who()),
-        casework.now(),
+        listService.meetings(draft.caller().who()),
+        now(),
         (body, day) -> at.equals("bodies." + body));
   }
 
@@ -143,7 +137,7 @@ public class SectionRemovalController {
             .map(code -> code + id)
             .collect(java.util.stream.Collectors.toSet());
     String cases = Urls.of("p", draft.caller().who().partnership().value(), "cases") + "/";
-    return casework.lists().owedBy(draft.caller().who(), codes).stream()
+    return listService.owedBy(draft.caller().who(), codes).stream()
         .filter(row -> !row.reference().isEmpty())
         .map(
             row ->
@@ -164,8 +158,7 @@ public class SectionRemovalController {
                 review.step(step).isPresent()
                     && at.equals(PathwayGraph.stepsPath(review) + "." + step))
         .flatMap(
-            review ->
-                casework.lists().tasksAtStep(draft.caller().who(), review.id(), step).stream())
+            review -> listService.tasksAtStep(draft.caller().who(), review.id(), step).stream())
         .map(
             task ->
                 Link.to(

@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.policy.PolicyText;
+import org.candour.application.people.PeopleService;
 import org.candour.application.people.PeopleView;
 import org.candour.application.people.sandbox.SandboxService;
+import org.candour.application.policy.DraftService;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskState;
+import org.candour.application.policy.VersionService;
 import org.candour.application.policy.VersionView;
 import org.candour.domain.body.appointment.HoldsPost;
 import org.candour.domain.framework.Framework;
@@ -26,23 +28,24 @@ import org.candour.web.policy.tasks.SetupStep.Status;
 /** Reads what a partnership has done towards its set-up. */
 @ApplicationScoped
 public class SetupProgressLoader {
-  @Inject Casework casework;
+  @Inject VersionService versionService;
+  @Inject DraftService draftService;
+  @Inject PeopleService peopleService;
   @Inject DraftLoader drafts;
   @Inject SandboxService sandboxes;
 
   SetupProgress load(Caller caller, SetupTaskState state) {
-    List<VersionView> versions = casework.versions().all(caller.who());
+    List<VersionView> versions = versionService.all(caller.who());
     Optional<DraftView> draft =
-        casework
-            .drafts()
+        draftService
             .open(caller.who())
-            .filter(open -> !casework.versions().changesNothing(caller.who(), open));
+            .filter(open -> !versionService.changesNothing(caller.who(), open));
     List<PolicyText> texts =
         Stream.concat(
                 draft.map(DraftView::policy).stream(),
                 versions.stream().flatMap(version -> version.policy().stream()))
             .toList();
-    PeopleView people = casework.people().view(caller.who(), Optional.empty()).orElseThrow();
+    PeopleView people = peopleService.view(caller.who(), Optional.empty()).orElseThrow();
     Set<String> unit = caller.framework().businessUnitPosts();
     List<AppointmentStatus> appointments = people.roster().held();
     return new SetupProgress(
@@ -82,7 +85,7 @@ public class SetupProgressLoader {
       Caller caller, Optional<DraftView> draft, List<AppointmentStatus> appointments) {
     Set<PersonId> authors = new HashSet<>(Set.of(caller.who().person()));
     draft.ifPresent(open -> open.revisions().forEach(revision -> authors.add(revision.by())));
-    if (!casework.versions().approvers(caller.who(), authors).isEmpty()) {
+    if (!versionService.approvers(caller.who(), authors).isEmpty()) {
       return Status.COMPLETED;
     }
     Framework current = caller.framework();

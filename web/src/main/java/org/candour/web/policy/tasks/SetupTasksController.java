@@ -7,24 +7,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.common.command.PolicyVersionCommand;
 import org.candour.application.common.request.Caller;
+import org.candour.application.policy.SetupTaskService;
 import org.candour.application.policy.SetupTaskState;
+import org.candour.application.policy.VersionService;
 import org.candour.config.prose.PlainPolicy;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -39,20 +37,14 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/policy/tasks")
 @Controller
 @RequestScoped
-public class SetupTasksController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class SetupTasksController extends AbstractController {
+  @Inject VersionService versionService;
+  @Inject SetupTaskService setupTaskService;
   @Inject SetupProgressLoader setup;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(
-        200, callers.requireCaller(partnership, security), FlashMessage.textFor(done), List.of());
+  public Response list(@QueryParam("done") @Nullable String done) {
+    return show(200, caller(), FlashMessage.textFor(done), List.of());
   }
 
   private Response show(int status, Caller caller, String done, List<FieldError> errors) {
@@ -76,8 +68,8 @@ public class SetupTasksController {
 
   /** Leaves a choice as it is, or confirms an interpretation, which is recorded in the journal. */
   @POST
-  public Response resolve(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response resolve(MultivaluedMap<String, String> sent) {
+    Caller caller = caller();
     FormData formData = new FormData(sent);
     Optional<Question> question =
         open(caller)
@@ -86,12 +78,10 @@ public class SetupTasksController {
             .findFirst();
     if (question.filter(otherQuestion -> !otherQuestion.rule().isEmpty()).isPresent()) {
       return OutcomePage.of(
-          casework
-              .versions()
-              .execute(
-                  caller.who(),
-                  new PolicyVersionCommand.ConfirmReading(question.get().rule()),
-                  CommandOptionFields.options(formData)),
+          versionService.execute(
+              caller.who(),
+              new PolicyVersionCommand.ConfirmReading(question.get().rule()),
+              CommandOptionFields.options(formData)),
           view -> PageResponses.redirectTo(url(), FlashMessage.READING_CONFIRMED),
           (status, reasons) ->
               show(status, caller, "", reasons.stream().map(r -> FieldError.of(r, "")).toList()));
@@ -107,7 +97,7 @@ public class SetupTasksController {
                     .map(SetupProgress.Part::hash)
                     .filter(hash -> formData.is("question", hash.hex()))
                     .findFirst())
-        .ifPresent(hash -> casework.setupTasks().dismiss(caller.who(), hash));
+        .ifPresent(hash -> setupTaskService.dismiss(caller.who(), hash));
     return PageResponses.redirectTo(url(), FlashMessage.LEFT_AS_IS);
   }
 
@@ -120,6 +110,6 @@ public class SetupTasksController {
   }
 
   private SetupTaskState state(Caller caller) {
-    return casework.setupTasks().of(caller.who()).orElseThrow(NotFoundException::new);
+    return setupTaskService.of(caller.who()).orElseThrow(NotFoundException::new);
   }
 }

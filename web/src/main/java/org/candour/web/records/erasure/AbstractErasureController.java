@@ -4,23 +4,20 @@ import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.erasure.ErasureScope;
+import org.candour.application.records.erasure.ErasureService;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FormData;
@@ -35,24 +32,19 @@ import org.candour.web.records.erasure.ErasureForm.NextPage;
  * @param <V> the view of the record that holds the entry
  */
 @Controller
-public abstract class AbstractErasureController<V> {
-  @Inject protected Casework casework;
-  @Inject protected PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  protected String partnership = "";
+public abstract class AbstractErasureController<V> extends AbstractController {
+  @Inject protected ErasureService erasureService;
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    return firstPage(open(security));
+  public Response form() {
+    return firstPage(open());
   }
 
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    V view = open(security);
+  public Response send(MultivaluedMap<String, String> sent) {
+    V view = open();
     FormData formData = new FormData(sent);
     ErasureForm form = buildForm(view, formData);
     Optional<NextPage> next = form.next();
@@ -63,7 +55,7 @@ public abstract class AbstractErasureController<V> {
         erase(view, form.command(), CommandOptionFields.options(formData)),
         done -> PageResponses.redirectTo(returnUrl(view, form), FlashMessage.ERASED),
         (status, reasons) -> {
-          V current = afterRefusal(view, security);
+          V current = afterRefusal(view);
           return show(NextPage.refused(status, reasons), current, buildForm(current, formData));
         });
   }
@@ -73,12 +65,11 @@ public abstract class AbstractErasureController<V> {
         next.status(),
         next.template(),
         layout(view).failing(!next.errors().isEmpty()),
-        form.page(
-            next, command -> casework.erasure().preview(caller(view).who(), scope(), command)));
+        form.page(next, command -> erasureService.preview(caller(view).who(), scope(), command)));
   }
 
   /** Loads the record, or responds with 404 if the user may not see it. */
-  protected abstract V open(SecurityContext security);
+  protected abstract V open();
 
   protected abstract Caller caller(V view);
 
@@ -102,7 +93,7 @@ public abstract class AbstractErasureController<V> {
   }
 
   /** Returns the view to show with a refusal; by default, the one already loaded. */
-  protected V afterRefusal(V view, SecurityContext security) {
+  protected V afterRefusal(V view) {
     return view;
   }
 }

@@ -3,7 +3,6 @@ package org.candour.web.records.erasure;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import org.candour.application.records.erasure.ErasureScope;
 
 /** Erases stored data of a case. For the business unit only. */
@@ -11,8 +10,6 @@ import org.candour.application.records.erasure.ErasureScope;
 @Controller
 @RequestScoped
 public class CaseDataController extends AbstractStoredDataController {
-  @PathParam("reference")
-  String reference = "";
 
   @Override
   ErasureScope scope() {

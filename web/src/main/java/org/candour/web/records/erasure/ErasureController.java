@@ -1,12 +1,13 @@
 package org.candour.web.records.erasure;
 
 import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.ErasureCommand;
@@ -26,15 +27,14 @@ import org.candour.web.records.erasure.ErasureForm.NextPage;
 @Controller
 @RequestScoped
 public class ErasureController extends AbstractErasureController<CaseView> {
-  @PathParam("reference")
-  String reference = "";
+  @Inject CaseService caseService;
 
   @PathParam("place")
   long place;
 
   @Override
-  protected CaseView open(SecurityContext security) {
-    return callers.openCase(partnership, reference, security);
+  protected CaseView open() {
+    return openCase();
   }
 
   @Override
@@ -54,7 +54,7 @@ public class ErasureController extends AbstractErasureController<CaseView> {
 
   @Override
   protected Outcome<?> erase(CaseView view, ErasureCommand.Erase command, CommandOptions options) {
-    return casework.cases().execute(view.caller().who(), reference, command, options);
+    return caseService.execute(view.caller().who(), reference, command, options);
   }
 
   @Override
@@ -72,13 +72,12 @@ public class ErasureController extends AbstractErasureController<CaseView> {
         .map(form -> show(NextPage.first(), view, form))
         .orElseGet(
             () ->
-                new StoredDataForm(casework.erasure(), pages, view.caller(), scope())
-                    .showEntry(place));
+                new StoredDataForm(erasureService, pages, view.caller(), scope()).showEntry(place));
   }
 
   /** Reloads the case, so that the form carries its current version. */
   @Override
-  protected CaseView afterRefusal(CaseView view, SecurityContext security) {
-    return open(security);
+  protected CaseView afterRefusal(CaseView view) {
+    return open();
   }
 }

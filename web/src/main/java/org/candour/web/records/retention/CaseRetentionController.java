@@ -3,7 +3,6 @@ package org.candour.web.records.retention;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.mvc.Controller;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import org.candour.application.records.retention.RetainedRecordId;
 
 /** The retention page of a case. Responds with 404 to users outside the business unit. */
@@ -11,8 +10,6 @@ import org.candour.application.records.retention.RetainedRecordId;
 @Controller
 @RequestScoped
 public class CaseRetentionController extends AbstractRetentionController {
-  @PathParam("reference")
-  String reference = "";
 
   @Override
   RetainedRecordId recordId() {

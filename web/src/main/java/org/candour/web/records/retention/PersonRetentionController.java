@@ -8,18 +8,14 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.Casework;
 import org.candour.application.records.retention.RetainedRecordId;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
 import org.jspecify.annotations.Nullable;
@@ -28,35 +24,28 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/people/retention")
 @Controller
 @RequestScoped
-public class PersonRetentionController {
+public class PersonRetentionController extends AbstractController {
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   public Response show(
-      @QueryParam("who") @DefaultValue("") String who,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    return handler(who, security).show(done);
+      @QueryParam("who") @DefaultValue("") String who, @QueryParam("done") @Nullable String done) {
+    return handler(who).show(done);
   }
 
   @POST
   @HasPreview
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
+  public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
-    return handler(formData.text("who"), security).send(formData);
+    return handler(formData.text("who")).send(formData);
   }
 
-  private RetentionPageHandler handler(String who, SecurityContext security) {
+  private RetentionPageHandler handler(String who) {
     return new RetentionPageHandler(
         casework,
         pages,
-        callers.requireCaller(partnership, security),
+        caller(),
         RetainedRecordId.Person.parse(who).orElseThrow(NotFoundException::new));
   }
 }

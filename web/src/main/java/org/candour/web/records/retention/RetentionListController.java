@@ -6,19 +6,16 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.records.retention.RetentionService;
 import org.candour.application.records.retention.RetentionView;
+import org.candour.application.reporting.history.HistoryService;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,23 +25,19 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/retention")
 @Controller
 @RequestScoped
-public class RetentionListController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class RetentionListController extends AbstractController {
+  @Inject RetentionService retentionService;
+  @Inject HistoryService historyService;
 
   @GET
-  public Response list(
-      @PathParam("partnership") String partnership,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     RetentionView.Listed all =
-        casework.retention().list(caller.who()).orElseThrow(NotFoundException::new);
+        retentionService.list(caller.who()).orElseThrow(NotFoundException::new);
     return pages.show(
         "retention/list.vm",
         Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
-        RetentionListPage.of(all, casework.history().countDueForDisposal(caller.who()), caller));
+        RetentionListPage.of(all, historyService.countDueForDisposal(caller.who()), caller));
   }
 }

@@ -8,20 +8,18 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.TenantUser;
+import org.candour.application.records.subjectaccess.SubjectAccessService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.CsrfCookie;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
@@ -29,18 +27,14 @@ import org.candour.web.common.form.FormData;
 /** Downloads a subject access bundle. It returns a file, so it is not an MVC controller. */
 @Path("p/{partnership}/subject-access/bundle")
 @RequestScoped
-public class BundleDownload {
-  @Inject Casework casework;
+public class BundleDownload extends AbstractController {
+  @Inject SubjectAccessService subjectAccessService;
   @Inject AttachmentService attachments;
-  @Inject PageCallerResolver callers;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** Where a user lands who signed in again after sending the form: back at the start. */
   @GET
-  public Response start(@Context SecurityContext security) {
-    if (!casework.subjectAccess().isAllowed(callers.requireCaller(partnership, security).who())) {
+  public Response start() {
+    if (!subjectAccessService.isAllowed(caller().who())) {
       throw new NotFoundException();
     }
     return PageResponses.redirectTo(Urls.of("p", partnership, "subject-access"));
@@ -50,14 +44,12 @@ public class BundleDownload {
   @POST
   @RateLimited(RateLimit.EXPORT)
   public Response download(
-      MultivaluedMap<String, String> fields,
-      @Context HttpServletRequest request,
-      @Context SecurityContext security) {
+      MultivaluedMap<String, String> fields, @Context HttpServletRequest request) {
     if (!CsrfCookie.ofThisService().isValid(request, fields.getFirst("csrf"))) {
       throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
     }
-    TenantUser user = callers.requireCaller(partnership, security).who();
-    if (!casework.subjectAccess().isAllowed(user)) {
+    TenantUser user = caller().who();
+    if (!subjectAccessService.isAllowed(user)) {
       throw new NotFoundException();
     }
     SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
@@ -68,8 +60,7 @@ public class BundleDownload {
         || (!full && form.namesToRedact().isEmpty())) {
       throw new BadRequestException();
     }
-    return casework
-        .subjectAccess()
+    return subjectAccessService
         .bundle(user, form.selection(), full ? List.of() : form.namesToRedact(), attachments)
         .map(DownloadResponses::bundle)
         .orElseThrow(NotFoundException::new);

@@ -7,23 +7,19 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
 import org.candour.application.records.subjectaccess.BundlePreview;
 import org.candour.application.records.subjectaccess.SubjectAccessResults;
+import org.candour.application.records.subjectaccess.SubjectAccessService;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.HasPreview;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -32,26 +28,21 @@ import org.candour.web.common.form.FormData;
 @Path("p/{partnership}/subject-access")
 @Controller
 @RequestScoped
-public class SubjectAccessController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class SubjectAccessController extends AbstractController {
+  @Inject SubjectAccessService subjectAccessService;
 
   /** The empty search form. */
   @GET
-  public Response start(@Context SecurityContext security) {
-    return search(businessUnit(security), new SubjectAccessForm(FormData.empty()), List.of());
+  public Response start() {
+    return search(businessUnit(), new SubjectAccessForm(FormData.empty()), List.of());
   }
 
   /** The step that was asked for, or the first earlier one that has an error. */
   @POST
   @HasPreview
   @RateLimited(RateLimit.COMPARISON)
-  public Response step(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    Caller caller = businessUnit(security);
+  public Response step(MultivaluedMap<String, String> fields) {
+    Caller caller = businessUnit();
     SubjectAccessForm form = new SubjectAccessForm(new FormData(fields));
     String step = form.fields().text(SubjectAccessForm.STEP);
     if (step.equals("search") || !form.searchErrors().isEmpty()) {
@@ -64,8 +55,7 @@ public class SubjectAccessController {
       return results(caller, form, form.selectionErrors());
     }
     BundlePreview preview =
-        casework
-            .subjectAccess()
+        subjectAccessService
             .preview(caller.who(), form.selection())
             .orElseThrow(NotFoundException::new);
     List<FieldError> errors = form.redactionErrors();
@@ -91,8 +81,7 @@ public class SubjectAccessController {
 
   private Response results(Caller caller, SubjectAccessForm form, List<FieldError> errors) {
     SubjectAccessResults results =
-        casework
-            .subjectAccess()
+        subjectAccessService
             .search(caller.who(), form.query(), form.page())
             .orElseThrow(NotFoundException::new);
     ResultsPage page = ResultsPage.of(Urls.of("p", partnership), form, results, errors);
@@ -108,9 +97,9 @@ public class SubjectAccessController {
         view);
   }
 
-  private Caller businessUnit(SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
-    if (!casework.subjectAccess().isAllowed(caller.who())) {
+  private Caller businessUnit() {
+    Caller caller = caller();
+    if (!subjectAccessService.isAllowed(caller.who())) {
       throw new NotFoundException();
     }
     return caller;

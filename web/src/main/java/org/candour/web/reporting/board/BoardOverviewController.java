@@ -6,20 +6,16 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.reporting.board.BoardOverview;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.application.reporting.board.ReviewLog;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.jspecify.annotations.Nullable;
 
@@ -27,21 +23,15 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/overview")
 @Controller
 @RequestScoped
-public class BoardOverviewController {
+public class BoardOverviewController extends AbstractController {
 
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject BoardOverviewService boardOverviewService;
 
   @GET
-  public Response overview(
-      @QueryParam("year") @Nullable String year, @Context SecurityContext security) {
+  public Response overview(@QueryParam("year") @Nullable String year) {
     BoardOverview overview =
-        casework
-            .boardOverview()
-            .view(PageCallerResolver.tenantUser(partnership, security), Optional.ofNullable(year))
+        boardOverviewService
+            .view(user(), Optional.ofNullable(year))
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "board/overview.vm",
@@ -51,12 +41,10 @@ public class BoardOverviewController {
 
   @GET
   @Path("reviews")
-  public Response log(
-      @QueryParam("year") @Nullable String year, @Context SecurityContext security) {
+  public Response log(@QueryParam("year") @Nullable String year) {
     ReviewLog log =
-        casework
-            .boardOverview()
-            .log(PageCallerResolver.tenantUser(partnership, security), Optional.ofNullable(year))
+        boardOverviewService
+            .log(user(), Optional.ofNullable(year))
             .orElseThrow(NotFoundException::new);
     String overview = Urls.of("p", partnership, "overview") + "?year=" + log.year().id();
     return pages.show(

@@ -5,19 +5,16 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.reporting.board.BoardOverviewService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,54 +22,40 @@ import org.jspecify.annotations.Nullable;
  */
 @Path("p/{partnership}/overview/download")
 @RequestScoped
-public class BoardPaperDownload {
+public class BoardPaperDownload extends AbstractController {
 
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject BoardOverviewService boardOverviewService;
 
   @GET
   @Path("word")
   @Heavy
   public Response word(
-      @QueryParam("year") @Nullable String year,
-      @QueryParam("purpose") @Nullable String purpose,
-      @Context SecurityContext security) {
-    return DownloadResponses.word(paper(year, purpose, security));
+      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
+    return DownloadResponses.word(paper(year, purpose));
   }
 
   @GET
   @Path("pdf")
   @Heavy
   public Response pdf(
-      @QueryParam("year") @Nullable String year,
-      @QueryParam("purpose") @Nullable String purpose,
-      @Context SecurityContext security) {
-    return DownloadResponses.pdf(paper(year, purpose, security));
+      @QueryParam("year") @Nullable String year, @QueryParam("purpose") @Nullable String purpose) {
+    return DownloadResponses.pdf(paper(year, purpose));
   }
 
   @GET
   @Path("reviews")
   @RateLimited(RateLimit.EXPORT)
-  public Response log(
-      @QueryParam("year") @Nullable String year, @Context SecurityContext security) {
+  public Response log(@QueryParam("year") @Nullable String year) {
     return DownloadResponses.workbook(
-        casework
-            .boardOverview()
-            .log(PageCallerResolver.tenantUser(partnership, security), Optional.ofNullable(year))
+        boardOverviewService
+            .log(user(), Optional.ofNullable(year))
             .orElseThrow(NotFoundException::new)
             .spreadsheet());
   }
 
-  private GeneratedPaper paper(
-      @Nullable String year, @Nullable String purpose, SecurityContext security) {
-    return casework
-        .boardOverview()
-        .paper(
-            PageCallerResolver.tenantUser(partnership, security),
-            Optional.ofNullable(year),
-            purpose != null)
+  private GeneratedPaper paper(@Nullable String year, @Nullable String purpose) {
+    return boardOverviewService
+        .paper(user(), Optional.ofNullable(year), purpose != null)
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -7,23 +7,21 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
+import org.candour.application.reporting.comparison.ComparisonService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /**
  * Downloads the comparison as a board paper. It renders no page, so it is not an MVC controller.
  */
 @Path("scrutiny/paper")
 @RequestScoped
-public class ComparisonDownload {
+public class ComparisonDownload extends AbstractController {
 
-  @Inject Casework casework;
+  @Inject ComparisonService comparisonService;
 
   @QueryParam("type")
   @DefaultValue("")
@@ -32,21 +30,18 @@ public class ComparisonDownload {
   @GET
   @Path("word")
   @Heavy
-  public Response word(@Context SecurityContext security) {
-    return DownloadResponses.word(paper(security));
+  public Response word() {
+    return DownloadResponses.word(paper());
   }
 
   @GET
   @Path("pdf")
   @Heavy
-  public Response pdf(@Context SecurityContext security) {
-    return DownloadResponses.pdf(paper(security));
+  public Response pdf() {
+    return DownloadResponses.pdf(paper());
   }
 
-  private GeneratedPaper paper(SecurityContext security) {
-    return casework
-        .comparisons()
-        .paper(PageCallerResolver.person(security), type)
-        .orElseThrow(NotFoundException::new);
+  private GeneratedPaper paper() {
+    return comparisonService.paper(account(), type).orElseThrow(NotFoundException::new);
   }
 }

@@ -6,18 +6,15 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import org.candour.application.reporting.comparison.ScrutinyConcern;
 import org.candour.application.reporting.comparison.ScrutinyStatisticsService;
 import org.candour.domain.time.LondonTime;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PageClock;
 
 /**
@@ -26,22 +23,19 @@ import org.candour.web.common.PageClock;
  */
 @Path("p/{partnership}/spreadsheets/figures")
 @RequestScoped
-public class FiguresDownload {
+public class FiguresDownload extends AbstractController {
   @Inject ScrutinyStatisticsService scrutiny;
-  @Inject PageCallerResolver callers;
   @Inject PageClock clock;
 
   /** Returns the spreadsheet to the scrutineer or the business unit. */
   @GET
   @RateLimited(RateLimit.COMPARISON)
   public Response figures(
-      @PathParam("partnership") String partnership,
       @QueryParam("received") @DefaultValue("") String received,
-      @QueryParam("show") @DefaultValue("") String show,
-      @Context SecurityContext security) {
+      @QueryParam("show") @DefaultValue("") String show) {
     return scrutiny
         .spreadsheet(
-            callers.requireCaller(partnership, security).who(),
+            caller().who(),
             ReportingPeriodChoice.of(received, LondonTime.dayOf(clock.instant())).period(),
             ScrutinyConcern.of(show))
         .map(DownloadResponses::workbook)

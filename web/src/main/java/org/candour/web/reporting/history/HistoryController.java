@@ -10,27 +10,25 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.HistoryCommand;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.history.PastItem;
 import org.candour.application.common.store.history.PastReview;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.application.reporting.history.PastReviewView;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -42,30 +40,24 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/history")
 @Controller
 @RequestScoped
-public class HistoryController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class HistoryController extends AbstractController {
+  @Inject HistoryService historyService;
 
   @GET
   public Response list(
       @QueryParam("disposal") @DefaultValue("") String disposal,
       @QueryParam("actions") @DefaultValue("") String actions,
       @QueryParam("page") @DefaultValue("1") int page,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     if (actions.equals("open")) {
       return pages.show(
           "history/actions.vm",
           HistoryListPage.subpage(caller, "Open imported actions"),
           OpenActionsPage.of(
               caller,
-              casework.history().withOpenActions(caller.who()).orElseThrow(NotFoundException::new),
-              LondonTime.dayOf(casework.now())));
+              historyService.withOpenActions(caller.who()).orElseThrow(NotFoundException::new),
+              LondonTime.dayOf(now())));
     }
     boolean onlyDue = disposal.equals("due");
     return pages.show(
@@ -78,10 +70,8 @@ public class HistoryController {
   @GET
   @Path("{pastReview}")
   public Response show(
-      @PathParam("pastReview") String id,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @PathParam("pastReview") String id, @QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     return pages.show(
         "history/review.vm",
         HistoryListPage.subpage(caller, "Past review").withBanner(FlashMessage.textFor(done)),
@@ -91,10 +81,8 @@ public class HistoryController {
   @GET
   @Path("{pastReview}/removal")
   public Response removalForm(
-      @PathParam("pastReview") String id,
-      @QueryParam("pastItem") @DefaultValue("") String item,
-      @Context SecurityContext security) {
-    Caller caller = businessUnit(security);
+      @PathParam("pastReview") String id, @QueryParam("pastItem") @DefaultValue("") String item) {
+    Caller caller = businessUnit();
     PastReview review = view(caller, id).review();
     return showForm(
         200,
@@ -104,21 +92,16 @@ public class HistoryController {
 
   @POST
   @Path("{pastReview}/removal")
-  public Response remove(
-      @PathParam("pastReview") String id,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    Caller caller = businessUnit(security);
+  public Response remove(@PathParam("pastReview") String id, MultivaluedMap<String, String> sent) {
+    Caller caller = businessUnit();
     FormData form = new FormData(sent);
     PastReview review = view(caller, id).review();
     Optional<PastItem> item = item(review, form.text("pastItem"));
     return OutcomePage.of(
-        casework
-            .history()
-            .remove(
-                caller.who(),
-                new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), form.text("reason")),
-                options(form)),
+        historyService.remove(
+            caller.who(),
+            new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), form.text("reason")),
+            options(form)),
         removed ->
             PageResponses.redirectTo(
                 HistoryListPage.url(caller) + (item.isPresent() ? Urls.of(id) : ""),
@@ -129,8 +112,8 @@ public class HistoryController {
 
   @GET
   @Path("removal")
-  public Response removeAllForm(@Context SecurityContext security) {
-    Caller caller = businessUnit(security);
+  public Response removeAllForm() {
+    Caller caller = businessUnit();
     return showForm(
         200,
         caller,
@@ -139,19 +122,16 @@ public class HistoryController {
 
   @POST
   @Path("removal")
-  public Response removeAll(
-      MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    Caller caller = businessUnit(security);
+  public Response removeAll(MultivaluedMap<String, String> sent) {
+    Caller caller = businessUnit();
     FormData form = new FormData(sent);
     String typed = form.text("reviews").replace(",", "");
     int reviews = typed.matches("\\d{1,9}") ? Integer.parseInt(typed) : 0;
     return OutcomePage.of(
-        casework
-            .history()
-            .removeAll(
-                caller.who(),
-                new HistoryCommand.RemoveAllHistory(reviews, form.text("reason")),
-                options(form)),
+        historyService.removeAll(
+            caller.who(),
+            new HistoryCommand.RemoveAllHistory(reviews, form.text("reason")),
+            options(form)),
         removed ->
             PageResponses.redirectTo(HistoryListPage.url(caller), FlashMessage.HISTORY_REMOVED),
         (status, reasons) ->
@@ -188,16 +168,14 @@ public class HistoryController {
   }
 
   private ListRows.Page<PastReviewView> reviews(Caller caller, boolean onlyDue, int page) {
-    return casework.history().list(caller.who(), onlyDue, page).orElseThrow(NotFoundException::new);
+    return historyService.list(caller.who(), onlyDue, page).orElseThrow(NotFoundException::new);
   }
 
   private PastReviewView view(Caller caller, String id) {
-    return casework.history().view(caller.who(), id).orElseThrow(NotFoundException::new);
+    return historyService.view(caller.who(), id).orElseThrow(NotFoundException::new);
   }
 
-  private Caller businessUnit(SecurityContext security) {
-    return Optional.of(callers.requireCaller(partnership, security))
-        .filter(Caller::inBusinessUnit)
-        .orElseThrow(NotFoundException::new);
+  private Caller businessUnit() {
+    return Optional.of(caller()).filter(Caller::inBusinessUnit).orElseThrow(NotFoundException::new);
   }
 }

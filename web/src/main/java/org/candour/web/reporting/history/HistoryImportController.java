@@ -12,16 +12,15 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.common.imports.ImportSource;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.history.HistoryContents;
+import org.candour.application.reporting.history.HistoryService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FormData;
@@ -34,34 +33,26 @@ import org.candour.web.common.imports.ImportPage;
 @Path("p/{partnership}/history/import/{contents}")
 @Controller
 @RequestScoped
-public class HistoryImportController {
+public class HistoryImportController extends AbstractController {
   private static final String WHICH_REVIEW =
       " A column can give the review’s reference, or you can select a review for each sheet.";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject HistoryService historyService;
 
   @PathParam("contents")
   String code = "";
 
   @GET
-  public Response choose(@Context SecurityContext security) {
-    return flow(callers.requireCaller(partnership, security)).start();
+  public Response choose() {
+    return flow(caller()).start();
   }
 
   @POST
   @AcceptsFileUpload
   @MaxBodySize(ImportSource.MAX_REQUEST_BYTES)
   @Heavy
-  public Response submit(
-      MultivaluedMap<String, String> form,
-      @Context HttpServletRequest http,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response submit(MultivaluedMap<String, String> form, @Context HttpServletRequest http) {
+    Caller caller = caller();
     return flow(caller)
         .submit(
             new FormData(form),
@@ -76,7 +67,7 @@ public class HistoryImportController {
     String title = "Import " + contents.noun();
     String list = HistoryListPage.url(caller);
     return new ImportFlow(
-        casework.history().importer(caller.who(), contents).orElseThrow(NotFoundException::new),
+        historyService.importer(caller.who(), contents).orElseThrow(NotFoundException::new),
         new ImportPage.Wording(
             "",
             title,

@@ -9,16 +9,12 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.cases.files.AttachmentService;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.PeriodReportView;
@@ -26,11 +22,11 @@ import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.application.reporting.periodreports.ReportTable;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -43,28 +39,21 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/reports")
 @Controller
 @RequestScoped
-public class PeriodReportController {
+public class PeriodReportController extends AbstractController {
 
   private static final String REPORT = "{register}/{period}";
 
-  @Inject Casework casework;
+  @Inject PeriodReportService periodReportService;
   @Inject AttachmentService attachments;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   /** Lists the reports, or redirects to the one that a matter produces. */
   @GET
-  public Response list(
-      @QueryParam("reference") @Nullable String reference, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response list(@QueryParam("reference") @Nullable String reference) {
+    Caller caller = caller();
     if (reference != null) {
       return PageResponses.redirectTo(
           url(
-              casework
-                  .periodReports()
+              periodReportService
                   .keyOf(caller.who(), reference)
                   .orElseThrow(NotFoundException::new)));
     }
@@ -72,7 +61,7 @@ public class PeriodReportController {
         "periodreports/list.vm",
         Page.of(caller, MenuSection.BUSINESS, "Reports")
             .withBreadcrumbs(Link.to("Business", Urls.of("p", partnership, "business"))),
-        ReportListPage.of(caller, casework.periodReports().list(caller.who())));
+        ReportListPage.of(caller, periodReportService.list(caller.who())));
   }
 
   @GET
@@ -80,9 +69,8 @@ public class PeriodReportController {
   public Response report(
       @PathParam("register") String type,
       @PathParam("period") String period,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    return show(200, require(new ReportKey(type, period), security), List.of(), done);
+      @QueryParam("done") @Nullable String done) {
+    return show(200, require(new ReportKey(type, period)), List.of(), done);
   }
 
   /** Sends the report for approval. */
@@ -92,20 +80,17 @@ public class PeriodReportController {
   public Response send(
       @PathParam("register") String type,
       @PathParam("period") String period,
-      MultivaluedMap<String, String> fields,
-      @Context SecurityContext security) {
+      MultivaluedMap<String, String> fields) {
     ReportKey key = new ReportKey(type, period);
     return OutcomePage.of(
-        casework
-            .periodReports()
-            .send(
-                user(security),
-                key,
-                attachments,
-                CommandOptions.now().confirmingMatches(new FormData(fields).matchReason())),
+        periodReportService.send(
+            user(),
+            key,
+            attachments,
+            CommandOptions.now().confirmingMatches(new FormData(fields).matchReason())),
         report -> PageResponses.redirectTo(url(key), FlashMessage.PERIOD_REPORT_SENT),
         (status, reasons) -> {
-          PeriodReportView report = require(key, security);
+          PeriodReportView report = require(key);
           return show(
               status,
               report,
@@ -129,12 +114,10 @@ public class PeriodReportController {
   public Response sources(
       @PathParam("register") String type,
       @PathParam("period") String period,
-      @PathParam("table") String id,
-      @Context SecurityContext security) {
+      @PathParam("table") String id) {
     PeriodReportView report =
-        casework
-            .periodReports()
-            .withSources(user(security), new ReportKey(type, period))
+        periodReportService
+            .withSources(user(), new ReportKey(type, period))
             .orElseThrow(NotFoundException::new);
     ReportTable table = report.table(id).orElseThrow(NotFoundException::new);
     return pages.show(
@@ -148,10 +131,9 @@ public class PeriodReportController {
   public Response section(
       @PathParam("register") String type,
       @PathParam("period") String period,
-      @PathParam("section") String id,
-      @Context SecurityContext security) {
+      @PathParam("section") String id) {
     ReportKey key = new ReportKey(type, period);
-    PeriodReportView report = require(key, security);
+    PeriodReportView report = require(key);
     return report.section(id).orElseThrow(NotFoundException::new).canWrite() || report.canRequest()
         ? showSection(200, report, id, FormData.empty(), false, List.of())
         : PageResponses.redirectTo(url(key));
@@ -165,22 +147,19 @@ public class PeriodReportController {
       @PathParam("register") String type,
       @PathParam("period") String period,
       @PathParam("section") String id,
-      MultivaluedMap<String, String> fields,
-      @Context SecurityContext security) {
+      MultivaluedMap<String, String> fields) {
     ReportKey key = new ReportKey(type, period);
     FormData form = new FormData(fields);
     SectionForm section = new SectionForm(id, form);
     if (!section.errors().isEmpty()) {
-      return showSection(422, require(key, security), id, form, false, section.errors());
+      return showSection(422, require(key), id, form, false, section.errors());
     }
     Outcome<PeriodReportView> outcome =
-        casework
-            .periodReports()
-            .execute(
-                user(security),
-                key,
-                section.command(),
-                CommandOptions.now().confirmingMatches(form.matchReason()));
+        periodReportService.execute(
+            user(),
+            key,
+            section.command(),
+            CommandOptions.now().confirmingMatches(form.matchReason()));
     if (outcome instanceof Outcome.Changed<PeriodReportView> changed) {
       return showSection(
           409,
@@ -204,7 +183,7 @@ public class PeriodReportController {
         (status, reasons) ->
             showSection(
                 status,
-                require(key, security),
+                require(key),
                 id,
                 form,
                 false,
@@ -232,10 +211,8 @@ public class PeriodReportController {
       List<FieldError> errors) {
     PeriodReportView.Section section = report.section(id).orElseThrow(NotFoundException::new);
     List<PeriodReportService.Author> authors =
-        casework
-            .periodReports()
-            .authors(
-                report.caller().who(), new ReportKey(report.type().id(), report.period().id()), id);
+        periodReportService.authors(
+            report.caller().who(), new ReportKey(report.type().id(), report.period().id()), id);
     return pages.show(
         status,
         "periodreports/section.vm",
@@ -256,11 +233,7 @@ public class PeriodReportController {
     return Urls.of("p", partnership, "reports", key.type(), key.period());
   }
 
-  private PeriodReportView require(ReportKey key, SecurityContext security) {
-    return casework.periodReports().view(user(security), key).orElseThrow(NotFoundException::new);
-  }
-
-  private TenantUser user(SecurityContext security) {
-    return PageCallerResolver.tenantUser(partnership, security);
+  private PeriodReportView require(ReportKey key) {
+    return periodReportService.view(user(), key).orElseThrow(NotFoundException::new);
   }
 }

@@ -6,25 +6,20 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
+import org.candour.application.reporting.periodreports.PeriodReportService;
 import org.candour.application.reporting.periodreports.ReportKey;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /** Downloads a report on a period. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/reports/{register}/{period}/download")
 @RequestScoped
-public class PeriodReportDownload {
+public class PeriodReportDownload extends AbstractController {
 
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
+  @Inject PeriodReportService periodReportService;
 
   @PathParam("register")
   String type = "";
@@ -35,21 +30,20 @@ public class PeriodReportDownload {
   @GET
   @Path("word")
   @Heavy
-  public Response word(@Context SecurityContext security) {
-    return DownloadResponses.word(paper(security));
+  public Response word() {
+    return DownloadResponses.word(paper());
   }
 
   @GET
   @Path("pdf")
   @Heavy
-  public Response pdf(@Context SecurityContext security) {
-    return DownloadResponses.pdf(paper(security));
+  public Response pdf() {
+    return DownloadResponses.pdf(paper());
   }
 
-  private GeneratedPaper paper(SecurityContext security) {
-    return casework
-        .periodReports()
-        .paper(PageCallerResolver.tenantUser(partnership, security), new ReportKey(type, period))
+  private GeneratedPaper paper() {
+    return periodReportService
+        .paper(user(), new ReportKey(type, period))
         .orElseThrow(NotFoundException::new);
   }
 }

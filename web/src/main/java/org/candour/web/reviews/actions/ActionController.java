@@ -9,17 +9,18 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessService;
 import org.candour.application.cases.access.AccessView.AgencyRepresentatives;
 import org.candour.application.common.command.CaseCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
+import org.candour.application.reviews.actions.ActionService;
 import org.candour.application.reviews.actions.ActionView;
 import org.candour.domain.rule.Reason;
 import org.candour.domain.time.LondonTime;
@@ -28,11 +29,11 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CommandForm;
 import org.candour.web.cases.CommandFormHandler;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -46,31 +47,25 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/actions/{number: \\d{1,9}}")
 @Controller
 @RequestScoped
-public class ActionController {
+public class ActionController extends AbstractController {
+  @Inject ActionService actionService;
+  @Inject CaseService caseService;
+  @Inject AccessService accessService;
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("number")
   String number = "";
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, open(security), FormData.empty(), List.of(), done);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    return show(200, open(), FormData.empty(), List.of(), done);
   }
 
   /** Reports on, accepts, reopens or changes the action, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    ActionView view = open(security);
+  public Response send(MultivaluedMap<String, String> form) {
+    ActionView view = open();
     FormData formData = new FormData(form);
     ActionForm actionForm = new ActionForm(view.action().action(), formData);
     List<FieldError> wrong = actionForm.validate();
@@ -81,7 +76,7 @@ public class ActionController {
             (status, reasons) ->
                 show(
                     status,
-                    open(security),
+                    open(),
                     formData,
                     reasons.stream().map(ActionController::toFieldError).toList(),
                     null))
@@ -90,22 +85,19 @@ public class ActionController {
 
   @GET
   @Path("{form: measure|book|check}")
-  public Response impactForm(@PathParam("form") String form, @Context SecurityContext security) {
-    return impactHandler(form, security).show();
+  public Response impactForm(@PathParam("form") String form) {
+    return impactHandler(form).show();
   }
 
   @POST
   @Path("{form: measure|book|check}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response impact(
-      @PathParam("form") String form,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    return impactHandler(form, security).submit(new FormData(sent));
+  public Response impact(@PathParam("form") String form, MultivaluedMap<String, String> sent) {
+    return impactHandler(form).submit(new FormData(sent));
   }
 
-  private CommandFormHandler impactHandler(String form, SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  private CommandFormHandler impactHandler(String form) {
+    CaseView view = openCase();
     ActionStatus action =
         view.assessment()
             .plan()
@@ -124,12 +116,10 @@ public class ActionController {
 
   private Outcome<?> execute(ActionView view, ActionForm form, CommandOptions options) {
     if (form.isReport()) {
-      return casework
-          .actions()
-          .report(view.caller().who(), view.reference(), form.report(), options);
+      return actionService.report(view.caller().who(), view.reference(), form.report(), options);
     }
     CaseCommand command = form.command().orElseThrow(NotFoundException::new);
-    return casework.cases().execute(view.caller().who(), view.reference(), command, options);
+    return caseService.execute(view.caller().who(), view.reference(), command, options);
   }
 
   private static FieldError toFieldError(Reason reason) {
@@ -162,7 +152,7 @@ public class ActionController {
     String list = Urls.of("p", view.caller().who().partnership().value(), "actions");
     List<AgencyRepresentatives> agencies =
         view.caller().inBusinessUnit()
-            ? casework.access().contacts(view.caller().who(), view.reference())
+            ? accessService.contacts(view.caller().who(), view.reference())
             : List.of();
     return pages.show(
         status,
@@ -171,15 +161,12 @@ public class ActionController {
             .withBreadcrumbs(Link.to("Actions", list))
             .failing(!wrong.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        ActionPage.of(
-            view, url(view), agencies, formData, wrong, LondonTime.dayOf(casework.now())));
+        ActionPage.of(view, url(view), agencies, formData, wrong, LondonTime.dayOf(now())));
   }
 
-  private ActionView open(SecurityContext security) {
-    return casework
-        .actions()
-        .view(
-            PageCallerResolver.tenantUser(partnership, security), reference, ActionView.id(number))
+  private ActionView open() {
+    return actionService
+        .view(user(), reference, ActionView.id(number))
         .orElseThrow(NotFoundException::new);
   }
 }

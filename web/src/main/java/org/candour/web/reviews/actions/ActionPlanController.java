@@ -9,23 +9,25 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Map;
 import org.candour.application.Casework;
+import org.candour.application.assurance.learning.LearningService;
+import org.candour.application.cases.CaseService;
 import org.candour.application.cases.CaseView;
+import org.candour.application.cases.access.AccessService;
+import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.time.LondonTime;
 import org.candour.engine.assessment.ActionPlan;
 import org.candour.http.MaxBodySize;
 import org.candour.web.assurance.learning.EarlierPanel;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CommandFormHandler;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.CommandOptionFields;
@@ -39,56 +41,48 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/actions")
 @Controller
 @RequestScoped
-public class ActionPlanController {
+public class ActionPlanController extends AbstractController {
+  @Inject ActionService actionService;
+  @Inject LearningService learningService;
+  @Inject CaseService caseService;
+  @Inject AccessService accessService;
   @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @GET
-  public Response plan(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    CaseView view = open(security);
+  public Response plan(@QueryParam("done") @Nullable String done) {
+    CaseView view = openCase();
     return pages.show(
         "actions/plan.vm",
         CaseHeader.subpage(view, "Recommendations and actions")
             .withBanner(FlashMessage.textFor(done)),
         ActionPlanPage.of(
             view,
-            casework.actions().ofCase(view.caller().who(), reference),
+            actionService.ofCase(view.caller().who(), reference),
             view.assessment().plan().recommendations().isEmpty()
                 ? Map.of()
-                : casework
-                    .learning()
+                : learningService
                     .view(view.caller().who(), reference)
                     .map(EarlierPanel::ofRecommendations)
                     .orElse(Map.of()),
-            LondonTime.dayOf(casework.now())));
+            LondonTime.dayOf(now())));
   }
 
   /** Shows the form, preselecting an existing recommendation if the query names one. */
   @GET
   @Path("add")
-  public Response form(
-      @QueryParam("recommendation") @Nullable String recommendation,
-      @Context SecurityContext security) {
+  public Response form(@QueryParam("recommendation") @Nullable String recommendation) {
     MultivaluedMap<String, String> begun = new MultivaluedHashMap<>();
     if (recommendation != null) {
       begun.putSingle(AddActionsForm.RECOMMENDATION, recommendation);
     }
-    return show(200, openAsBusinessUnit(security), new FormData(begun), List.of());
+    return show(200, openAsBusinessUnit(), new FormData(begun), List.of());
   }
 
   @POST
   @Path("add")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response add(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    CaseView view = openAsBusinessUnit(security);
+  public Response add(MultivaluedMap<String, String> form) {
+    CaseView view = openAsBusinessUnit();
     FormData formData = new FormData(form);
     AddActionsForm addActionsForm = new AddActionsForm(formData);
     List<FieldError> wrong = addActionsForm.errors();
@@ -96,13 +90,11 @@ public class ActionPlanController {
       return show(422, view, formData, wrong);
     }
     return OutcomePage.of(
-        casework
-            .cases()
-            .execute(
-                view.caller().who(),
-                reference,
-                addActionsForm.command(),
-                CommandOptionFields.options(formData)),
+        caseService.execute(
+            view.caller().who(),
+            reference,
+            addActionsForm.command(),
+            CommandOptionFields.options(formData)),
         caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(view.caller(), view.reference()) + "/actions",
@@ -110,30 +102,26 @@ public class ActionPlanController {
         (status, reasons) ->
             show(
                 status,
-                openAsBusinessUnit(security),
+                openAsBusinessUnit(),
                 formData,
                 reasons.stream().map(addActionsForm::errors).toList()));
   }
 
   @GET
   @Path("recommendations/{number}")
-  public Response respondForm(
-      @PathParam("number") String number, @Context SecurityContext security) {
-    return responseHandler(number, security).show();
+  public Response respondForm(@PathParam("number") String number) {
+    return responseHandler(number).show();
   }
 
   @POST
   @Path("recommendations/{number}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response respond(
-      @PathParam("number") String number,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    return responseHandler(number, security).submit(new FormData(sent));
+  public Response respond(@PathParam("number") String number, MultivaluedMap<String, String> sent) {
+    return responseHandler(number).submit(new FormData(sent));
   }
 
-  private CommandFormHandler responseHandler(String number, SecurityContext security) {
-    CaseView view = openAsBusinessUnit(security);
+  private CommandFormHandler responseHandler(String number) {
+    CaseView view = openAsBusinessUnit();
     ActionPlan plan = view.assessment().plan();
     String url = CaseHeader.url(view.caller(), view.reference()) + "/actions";
     return plan.recommendation("recommendation-" + number)
@@ -155,22 +143,15 @@ public class ActionPlanController {
         "actions/add.vm",
         CaseHeader.subpage(view, "Add recommendations and actions").failing(!wrong.isEmpty()),
         AddActionsPage.of(
-            view,
-            casework.access().contacts(view.caller().who(), view.reference()),
-            formData,
-            wrong));
-  }
-
-  private CaseView open(SecurityContext security) {
-    return callers.openCase(partnership, reference, security);
+            view, accessService.contacts(view.caller().who(), view.reference()), formData, wrong));
   }
 
   /**
    * Loads the case for the business unit. Responds with 404 to other users, and if the case has no
    * review.
    */
-  private CaseView openAsBusinessUnit(SecurityContext security) {
-    CaseView view = open(security);
+  private CaseView openAsBusinessUnit() {
+    CaseView view = openCase();
     if (!view.caller().inBusinessUnit() || view.assessment().reviews().isEmpty()) {
       throw new NotFoundException();
     }

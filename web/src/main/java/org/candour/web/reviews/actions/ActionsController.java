@@ -8,24 +8,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.cases.CaseService;
 import org.candour.application.common.command.ActionCommand;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.Caller;
 import org.candour.application.reviews.actions.ActionSearchCriteria;
+import org.candour.application.reviews.actions.ActionService;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.time.LondonTime;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.candour.web.messaging.mail.EmailAvailability;
@@ -35,14 +33,10 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/actions")
 @Controller
 @RequestScoped
-public class ActionsController {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+public class ActionsController extends AbstractController {
+  @Inject ActionService actionService;
+  @Inject CaseService caseService;
   @Inject EmailAvailability email;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @QueryParam("agency")
   @DefaultValue("")
@@ -62,41 +56,36 @@ public class ActionsController {
 
   @GET
   public Response list(
-      @QueryParam("page") @DefaultValue("1") int page,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+      @QueryParam("page") @DefaultValue("1") int page, @QueryParam("done") @Nullable String done) {
+    Caller caller = caller();
     ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
     return pages.show(
         "actions/actions.vm",
         Page.of(caller, MenuSection.ACTIONS, "Actions").withBanner(FlashMessage.textFor(done)),
         ActionsPage.of(
-            casework.actions().list(caller.who(), criteria, Math.max(1, page)),
+            actionService.list(caller.who(), criteria, Math.max(1, page)),
             caller,
             criteria,
-            LondonTime.dayOf(casework.now())));
+            LondonTime.dayOf(now())));
   }
 
   /** Sends reminders for all overdue actions, with one command per case. */
   @POST
-  public Response remind(MultivaluedMap<String, String> form, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response remind(MultivaluedMap<String, String> form) {
+    Caller caller = caller();
     FormData formData = new FormData(form);
     if (!caller.inBusinessUnit() || !formData.is("do", "remind")) {
       throw new NotFoundException();
     }
-    casework
-        .actions()
+    actionService
         .overdue(caller.who())
         .forEach(
             (reference, actions) ->
-                casework
-                    .cases()
-                    .execute(
-                        caller.who(),
-                        reference,
-                        new ActionCommand.RemindActions(actions),
-                        terms(formData, reference)));
+                caseService.execute(
+                    caller.who(),
+                    reference,
+                    new ActionCommand.RemindActions(actions),
+                    terms(formData, reference)));
     return PageResponses.redirectTo(
         ActionsPage.base(caller) + "?which=" + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),
         email.isEnabled(caller) ? FlashMessage.REMINDED : FlashMessage.NOT_REMINDED);
@@ -117,17 +106,17 @@ public class ActionsController {
   /** Shows all matching actions on one page, grouped by recommendation. */
   @GET
   @Path("board")
-  public Response board(@Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response board() {
+    Caller caller = caller();
     ActionSearchCriteria criteria = ActionFilterParams.of(agency, type, which, text);
     return pages.show(
         "actions/board.vm",
         Page.of(caller, MenuSection.ACTIONS, "Board report")
             .withBreadcrumbs(ActionsPage.link(caller)),
         BoardReportPage.of(
-            casework.actions().listAll(caller.who(), criteria),
+            actionService.listAll(caller.who(), criteria),
             caller,
             criteria,
-            LondonTime.dayOf(casework.now())));
+            LondonTime.dayOf(now())));
   }
 }

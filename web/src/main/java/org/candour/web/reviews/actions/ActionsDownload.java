@@ -5,14 +5,11 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
+import org.candour.application.reviews.actions.ActionService;
 import org.candour.http.DownloadResponses;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /**
  * Downloads the actions across all cases as a spreadsheet. It renders no page, so it is not an MVC
@@ -20,23 +17,16 @@ import org.candour.web.common.PageCallerResolver;
  */
 @Path("p/{partnership}/actions/file")
 @RequestScoped
-public class ActionsDownload {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
+public class ActionsDownload extends AbstractController {
+  @Inject ActionService actionService;
 
   @GET
   public Response sheet(
-      @PathParam("partnership") String partnership,
       @QueryParam("agency") @DefaultValue("") String agency,
       @QueryParam("type") @DefaultValue("") String type,
       @QueryParam("which") @DefaultValue("") String which,
-      @QueryParam("text") @DefaultValue("") String text,
-      @Context SecurityContext security) {
+      @QueryParam("text") @DefaultValue("") String text) {
     return DownloadResponses.workbook(
-        casework
-            .actions()
-            .file(
-                callers.requireCaller(partnership, security).who(),
-                ActionFilterParams.of(agency, type, which, text)));
+        actionService.file(caller().who(), ActionFilterParams.of(agency, type, which, text)));
   }
 }

@@ -9,23 +9,21 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.reviews.commission.CommissionView;
+import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -43,17 +41,11 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/reviewer")
 @Controller
 @RequestScoped
-public class ReviewerController {
-  @Inject Casework casework;
-  @Inject PageResponses pages;
+public class ReviewerController extends AbstractController {
+  @Inject CommissionService commissionService;
+  @Inject DocumentService documentService;
   @Inject EmailAvailability email;
   @Inject HttpServletRequest request;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   /** The form to show or submit; empty for the tab itself. */
   @QueryParam("form")
@@ -69,9 +61,8 @@ public class ReviewerController {
   String entry = "";
 
   @GET
-  public Response show(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    CommissionView view = open(security);
+  public Response show(@QueryParam("done") @Nullable String done) {
+    CommissionView view = open();
     CaseView caseView = view.caseView();
     if (!caseView.toDeclare().isEmpty()) {
       return CaseHeader.redirectToDeclarations(caseView.caller(), caseView, null);
@@ -86,8 +77,8 @@ public class ReviewerController {
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    CommissionView view = open(security);
+  public Response send(MultivaluedMap<String, String> fields) {
+    CommissionView view = open();
     return CommissionForm.of(view, form, review, entry, new FormData(fields))
         .map(this::submit)
         .orElseGet(
@@ -103,13 +94,11 @@ public class ReviewerController {
     }
     Caller caller = sent.view().caller();
     return OutcomePage.of(
-        casework
-            .commissions()
-            .execute(
-                caller.who(),
-                reference,
-                sent.command(!email.isEnabled(caller)),
-                CommandOptionFields.options(sent.data())),
+        commissionService.execute(
+            caller.who(),
+            reference,
+            sent.command(!email.isEnabled(caller)),
+            CommandOptionFields.options(sent.data())),
         after ->
             after
                 .link()
@@ -126,19 +115,15 @@ public class ReviewerController {
         (status, reasons) -> showForm(status, sent, reasons.stream().map(sent::errorFor).toList()));
   }
 
-  private CommissionView open(SecurityContext security) {
-    return casework
-        .commissions()
-        .view(PageCallerResolver.tenantUser(partnership, security), reference)
-        .orElseThrow(NotFoundException::new);
+  private CommissionView open() {
+    return commissionService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   private Response tab(CommissionView view, List<InvitationLinkPage> links, String banner) {
     boolean isReviewer = view.reviews().stream().anyMatch(CommissionView.OfReview::ownReview);
     List<DocumentView> documents =
         isReviewer
-            ? casework
-                .documents()
+            ? documentService
                 .view(view.caseView().caller().who(), reference)
                 .map(DocumentsView::documents)
                 .orElse(List.of())

@@ -10,16 +10,16 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.request.ListRows;
+import org.candour.application.reviews.contacts.ContactService;
 import org.candour.application.reviews.contacts.ContactsView;
+import org.candour.application.work.worklist.ListService;
 import org.candour.domain.journal.ReviewStepKey;
 import org.candour.engine.contacts.Contact;
 import org.candour.engine.contacts.Promise;
@@ -28,9 +28,8 @@ import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.CommandForm;
 import org.candour.web.cases.CommandFormHandler;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
-import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FormData;
 import org.candour.web.common.savedforms.FormBodyFilter;
@@ -40,20 +39,14 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/contacts")
 @Controller
 @RequestScoped
-public class ContactsController {
+public class ContactsController extends AbstractController {
+  @Inject ListService listService;
+  @Inject ContactService contactService;
   @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    ContactsView view = open(security);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    ContactsView view = open();
     return pages.show(
         "contacts/contacts.vm",
         CaseHeader.subpage(view.caseView(), "Family contact")
@@ -65,8 +58,7 @@ public class ContactsController {
     if (!view.caller().inBusinessUnit()) {
       return List.of();
     }
-    return casework
-        .lists()
+    return listService
         .referredBefore(
             view.caller().who(),
             view.assessment().facts(),
@@ -80,10 +72,8 @@ public class ContactsController {
   @GET
   @Path("people/{member}")
   public Response person(
-      @PathParam("member") String member,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    ContactsView view = open(security);
+      @PathParam("member") String member, @QueryParam("done") @Nullable String done) {
+    ContactsView view = open();
     return pages.show(
         "contacts/contact.vm",
         CaseHeader.subpage(view.caseView(), "Contact with one person")
@@ -93,29 +83,28 @@ public class ContactsController {
 
   @GET
   @Path("lead")
-  public Response nameLeadForm(@Context SecurityContext security) {
-    return lead(security).show();
+  public Response nameLeadForm() {
+    return lead().show();
   }
 
   @POST
   @Path("lead")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response nameLead(MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    return lead(security).submit(new FormData(sent));
+  public Response nameLead(MultivaluedMap<String, String> sent) {
+    return lead().submit(new FormData(sent));
   }
 
   @GET
   @Path("practitioner")
-  public Response addPractitionerForm(@Context SecurityContext security) {
-    return practitioner(security).show();
+  public Response addPractitionerForm() {
+    return practitioner().show();
   }
 
   @POST
   @Path("practitioner")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response addPractitioner(
-      MultivaluedMap<String, String> sent, @Context SecurityContext security) {
-    return practitioner(security).submit(new FormData(sent));
+  public Response addPractitioner(MultivaluedMap<String, String> sent) {
+    return practitioner().submit(new FormData(sent));
   }
 
   @GET
@@ -124,9 +113,8 @@ public class ContactsController {
       @PathParam("member") String member,
       @PathParam("form") String form,
       @QueryParam("review") @DefaultValue("") String review,
-      @QueryParam("step") @DefaultValue("") String step,
-      @Context SecurityContext security) {
-    return ofPerson(openToChange(security), member, form, new ReviewStepKey(review, step)).show();
+      @QueryParam("step") @DefaultValue("") String step) {
+    return ofPerson(openToChange(), member, form, new ReviewStepKey(review, step)).show();
   }
 
   @POST
@@ -137,31 +125,27 @@ public class ContactsController {
       @PathParam("form") String form,
       @QueryParam("review") @DefaultValue("") String review,
       @QueryParam("step") @DefaultValue("") String step,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    return ofPerson(openToChange(security), member, form, new ReviewStepKey(review, step))
+      MultivaluedMap<String, String> sent) {
+    return ofPerson(openToChange(), member, form, new ReviewStepKey(review, step))
         .submit(new FormData(sent));
   }
 
   @GET
   @Path("promises/{promise}")
-  public Response closePromiseForm(
-      @PathParam("promise") String promise, @Context SecurityContext security) {
-    return closing(promise, security).show();
+  public Response closePromiseForm(@PathParam("promise") String promise) {
+    return closing(promise).show();
   }
 
   @POST
   @Path("promises/{promise}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
   public Response closePromise(
-      @PathParam("promise") String promise,
-      MultivaluedMap<String, String> sent,
-      @Context SecurityContext security) {
-    return closing(promise, security).submit(new FormData(sent));
+      @PathParam("promise") String promise, MultivaluedMap<String, String> sent) {
+    return closing(promise).submit(new FormData(sent));
   }
 
-  private CommandFormHandler lead(SecurityContext security) {
-    ContactsView view = openToChange(security);
+  private CommandFormHandler lead() {
+    ContactsView view = openToChange();
     if (!view.caseView().caller().inBusinessUnit()) {
       throw new NotFoundException();
     }
@@ -172,8 +156,8 @@ public class ContactsController {
         ContactUrls.list(view));
   }
 
-  private CommandFormHandler practitioner(SecurityContext security) {
-    ContactsView view = openToChange(security);
+  private CommandFormHandler practitioner() {
+    ContactsView view = openToChange();
     return handler(
         view,
         new ContactForms(view).practitioner(),
@@ -181,8 +165,8 @@ public class ContactsController {
         ContactUrls.list(view));
   }
 
-  private CommandFormHandler closing(String id, SecurityContext security) {
-    ContactsView view = openToChange(security);
+  private CommandFormHandler closing(String id) {
+    ContactsView view = openToChange();
     Promise promise = view.contacts().promise(id).orElseThrow(NotFoundException::new);
     return handler(
         view,
@@ -228,16 +212,11 @@ public class ContactsController {
     return new CommandFormHandler(casework, pages, view.caseView(), form, action, back);
   }
 
-  private ContactsView open(SecurityContext security) {
-    return casework
-        .contacts()
-        .view(PageCallerResolver.tenantUser(partnership, security), reference)
-        .orElseThrow(NotFoundException::new);
+  private ContactsView open() {
+    return contactService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
-  private ContactsView openToChange(SecurityContext security) {
-    return Optional.of(open(security))
-        .filter(ContactsView::isEditable)
-        .orElseThrow(NotFoundException::new);
+  private ContactsView openToChange() {
+    return Optional.of(open()).filter(ContactsView::isEditable).orElseThrow(NotFoundException::new);
   }
 }

@@ -9,24 +9,22 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.request.Caller;
+import org.candour.application.reviews.documents.DocumentService;
 import org.candour.application.reviews.documents.DocumentView;
 import org.candour.application.reviews.documents.DocumentsView;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -38,15 +36,8 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/documents/{document}")
 @Controller
 @RequestScoped
-public class DocumentController {
-  @Inject Casework casework;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+public class DocumentController extends AbstractController {
+  @Inject DocumentService documentService;
 
   @PathParam("review")
   String review = "";
@@ -55,15 +46,14 @@ public class DocumentController {
   String document = "";
 
   @GET
-  public Response page(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, open(security), FormData.empty(), List.of(), done);
+  public Response page(@QueryParam("done") @Nullable String done) {
+    return show(200, open(), FormData.empty(), List.of(), done);
   }
 
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    DocumentsView all = open(security);
+  public Response send(MultivaluedMap<String, String> fields) {
+    DocumentsView all = open();
     FormData data = new FormData(fields);
     CommentForm form = new CommentForm(review, document, data);
     if (!form.errors().isEmpty()) {
@@ -75,19 +65,16 @@ public class DocumentController {
                 EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), data.key())
             .confirmingMatches(data.matchReason());
     return OutcomePage.of(
-        casework.documents().execute(caller.who(), reference, form.command(), options),
+        documentService.execute(caller.who(), reference, form.command(), options),
         done ->
             PageResponses.redirectTo(
                 DocumentUrls.page(caller, reference, review, document), form.confirmation()),
         (status, reasons) ->
-            show(status, open(security), data, reasons.stream().map(form::error).toList(), null));
+            show(status, open(), data, reasons.stream().map(form::error).toList(), null));
   }
 
-  private DocumentsView open(SecurityContext security) {
-    return casework
-        .documents()
-        .view(PageCallerResolver.tenantUser(partnership, security), reference)
-        .orElseThrow(NotFoundException::new);
+  private DocumentsView open() {
+    return documentService.view(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   private Response show(
@@ -105,7 +92,7 @@ public class DocumentController {
               DocumentUrls.page(view.caller(), reference, review, document)));
     }
     DocumentView shown = all.find(review, document).orElseThrow(NotFoundException::new);
-    List<String> missing = casework.documents().missingSections(all, shown).orElse(List.of());
+    List<String> missing = documentService.missingSections(all, shown).orElse(List.of());
     DocumentPage page = DocumentPage.of(all, shown, missing, data, errors);
     return pages.show(
         status,

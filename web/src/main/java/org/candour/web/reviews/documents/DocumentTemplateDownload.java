@@ -7,37 +7,28 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
-import org.candour.application.Casework;
+import org.candour.application.reviews.documents.DocumentService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 import org.jspecify.annotations.Nullable;
 
 /** Downloads a blank form. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/document-templates/{type}/{form}")
 @RequestScoped
-public class DocumentTemplateDownload {
-  @Inject Casework casework;
+public class DocumentTemplateDownload extends AbstractController {
+  @Inject DocumentService documentService;
 
   @GET
   @Heavy
   public Response word(
-      @PathParam("partnership") String partnership,
       @PathParam("type") String type,
       @PathParam("form") String form,
-      @QueryParam("version") @Nullable Integer version,
-      @Context SecurityContext security) {
-    return casework
-        .documents()
-        .template(
-            PageCallerResolver.tenantUser(partnership, security),
-            Optional.ofNullable(version),
-            type,
-            form)
+      @QueryParam("version") @Nullable Integer version) {
+    return documentService
+        .template(user(), Optional.ofNullable(version), type, form)
         .map(DownloadResponses::word)
         .orElseThrow(NotFoundException::new);
   }

@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.Response;
 import org.candour.application.reviews.publication.PublicPageService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.PublicUrl;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.PublicPage;
 import org.candour.web.common.TemplateRenderer;
 
@@ -21,12 +22,9 @@ import org.candour.web.common.TemplateRenderer;
 @Path("public/{partnership}")
 @RequestScoped
 @PublicPage
-public class PublicSiteResource {
+public class PublicSiteResource extends AbstractController {
   @Inject PublicPageService publicPage;
   @Inject TemplateRenderer templates;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
   public Response list(

@@ -7,11 +7,8 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import org.candour.application.cases.CaseView;
@@ -21,8 +18,8 @@ import org.candour.domain.journal.ReviewStepKey;
 import org.candour.http.Heavy;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FormData;
 import org.jspecify.annotations.Nullable;
@@ -31,28 +28,18 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/publication")
 @Controller
 @RequestScoped
-public class PublicationController {
+public class PublicationController extends AbstractController {
   @Inject PublicationService publications;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   /** Shows the tab. {@code open} selects the release whose form is shown, as review/step. */
   @GET
   @Heavy
   public Response tab(
       @QueryParam("open") @DefaultValue("") String open,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Optional<PublicationView> found =
-        publications.view(PageCallerResolver.tenantUser(partnership, security), reference);
+      @QueryParam("done") @Nullable String done) {
+    Optional<PublicationView> found = publications.view(user(), reference);
     if (found.isEmpty()) {
-      CaseView view = callers.openCase(partnership, reference, security);
+      CaseView view = openCase();
       if (view.toDeclare().isEmpty()) {
         throw new NotFoundException();
       }

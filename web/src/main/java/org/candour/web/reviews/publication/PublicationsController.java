@@ -8,19 +8,16 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Set;
 import org.candour.application.reviews.publication.PublicPageService;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
@@ -31,46 +28,34 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/publications")
 @Controller
 @RequestScoped
-public class PublicationsController {
+public class PublicationsController extends AbstractController {
   @Inject PublicPageService publicPage;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
 
   @GET
-  public Response list(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return show(200, List.of(), FlashMessage.textFor(done), security);
+  public Response list(@QueryParam("done") @Nullable String done) {
+    return show(200, List.of(), FlashMessage.textFor(done));
   }
 
   @POST
-  public Response turn(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
+  public Response turn(MultivaluedMap<String, String> fields) {
     String state = new FormData(fields).text("page");
     if (!Set.of("on", "off").contains(state)) {
       throw new BadRequestException();
     }
     boolean on = state.equals("on");
     return OutcomePage.of(
-        publicPage.turn(PageCallerResolver.tenantUser(partnership, security), on),
+        publicPage.turn(user(), on),
         settings ->
             PageResponses.redirectTo(
                 PublicationUrls.settings(settings.caller()),
                 on ? FlashMessage.PUBLIC_PAGE_ON : FlashMessage.PUBLIC_PAGE_OFF),
         (status, reasons) ->
-            show(
-                status,
-                reasons.stream().map(reason -> FieldError.of(reason, "")).toList(),
-                "",
-                security));
+            show(status, reasons.stream().map(reason -> FieldError.of(reason, "")).toList(), ""));
   }
 
-  private Response show(
-      int status, List<FieldError> errors, String banner, SecurityContext security) {
+  private Response show(int status, List<FieldError> errors, String banner) {
     PublicPageService.Settings settings =
-        publicPage
-            .settings(PageCallerResolver.tenantUser(partnership, security))
-            .orElseThrow(NotFoundException::new);
+        publicPage.settings(user()).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "publication/publications.vm",

@@ -9,16 +9,13 @@ import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.candour.application.common.command.PublicationCommand;
-import org.candour.application.common.command.TenantUser;
 import org.candour.application.reviews.publication.PublicationService;
 import org.candour.application.reviews.publication.PublicationView;
 import org.candour.application.reviews.publication.ReleaseView;
@@ -28,8 +25,8 @@ import org.candour.domain.rule.Reason;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.form.CommandOptionFields;
 import org.candour.web.common.form.FieldError;
@@ -43,7 +40,7 @@ import org.candour.web.messaging.mail.EmailAvailability;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/publication/{step}")
 @Controller
 @RequestScoped
-public class ReleaseController {
+public class ReleaseController extends AbstractController {
   private static final String REASON = "reason";
 
   /** The engine's fields that have a control of the same name. */
@@ -64,14 +61,7 @@ public class ReleaseController {
           PublicationEvent.EDITION_NOTE);
 
   @Inject PublicationService publications;
-  @Inject PageResponses pages;
   @Inject EmailAvailability email;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
 
   @PathParam("review")
   String review = "";
@@ -80,8 +70,8 @@ public class ReleaseController {
   String step = "";
 
   @GET
-  public Response form(@Context SecurityContext security) {
-    PublicationView view = view(security);
+  public Response form() {
+    PublicationView view = view();
     ReleaseView release = release(view);
     return release.canManage() && !release.isRuledOut()
         ? prepareForm(200, view, PrepareReleasePage.initial(view.caseView(), release), List.of())
@@ -92,7 +82,7 @@ public class ReleaseController {
   @POST
   @Heavy
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
+  public Response send(MultivaluedMap<String, String> fields) {
     FormData form = new FormData(fields);
     long draft = form.text("draft").matches("[0-9]{1,9}") ? Long.parseLong(form.text("draft")) : 0;
     return switch (form.text("do")) {
@@ -101,8 +91,7 @@ public class ReleaseController {
               PrepareReleasePage.command(review, step, form),
               form,
               FlashMessage.RELEASE_PREPARED,
-              (status, errors) -> prepareForm(status, view(security), form, errors),
-              security);
+              (status, errors) -> prepareForm(status, view(), form, errors));
       case "submit" ->
           onTab(
               new PublicationCommand.SubmitRelease(
@@ -113,38 +102,31 @@ public class ReleaseController {
                   form.text(REASON),
                   form.is("looked", "yes")),
               form,
-              FlashMessage.RELEASE_SUBMITTED,
-              security);
+              FlashMessage.RELEASE_SUBMITTED);
       case "confirm" ->
           onTab(
               new PublicationCommand.ConfirmRelease(review, step, draft),
               form,
-              FlashMessage.RELEASE_CONFIRMED,
-              security);
+              FlashMessage.RELEASE_CONFIRMED);
       case "return" ->
           onTab(
               new PublicationCommand.ReturnRelease(review, step, draft, form.text(REASON)),
               form,
-              FlashMessage.RELEASE_RETURNED,
-              security);
-      case "publish" -> publish(draft, form, security);
+              FlashMessage.RELEASE_RETURNED);
+      case "publish" -> publish(draft, form);
       case "keep" ->
-          onTab(
-              new PublicationCommand.KeepRelease(review, step),
-              form,
-              FlashMessage.RELEASE_KEPT,
-              security);
+          onTab(new PublicationCommand.KeepRelease(review, step), form, FlashMessage.RELEASE_KEPT);
       default -> throw new BadRequestException();
     };
   }
 
-  private Response publish(long draft, FormData form, SecurityContext security) {
-    PublicationView view = view(security);
+  private Response publish(long draft, FormData form) {
+    PublicationView view = view();
     FormAnswers answers =
         FormAnswers.allowingDepartures(
             release(view).questions(view.caseView().assessment().facts()), form);
     if (!answers.errors().isEmpty()) {
-      return tab(422, form, answers.errors(), security);
+      return tab(422, form, answers.errors());
     }
     boolean hosted = form.is("hosted", "yes");
     return onTab(
@@ -155,14 +137,13 @@ public class ReleaseController {
             ? email.isEnabled(view.caseView().caller())
                 ? FlashMessage.AGENCIES_NOTIFIED
                 : FlashMessage.AGENCIES_NOT_EMAILED
-            : hosted ? FlashMessage.RELEASE_PUBLISHED : FlashMessage.RELEASE_RECORDED,
-        security);
+            : hosted ? FlashMessage.RELEASE_PUBLISHED : FlashMessage.RELEASE_RECORDED);
   }
 
   @GET
   @Path("withdraw")
-  public Response withdrawal(@Context SecurityContext security) {
-    PublicationView view = view(security);
+  public Response withdrawal() {
+    PublicationView view = view();
     ReleaseView release = release(view);
     return release.canManage() && release.status().live().isPresent()
         ? withdrawForm(200, view, FormData.empty(), List.of())
@@ -173,10 +154,9 @@ public class ReleaseController {
   @POST
   @Path("withdraw")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response withdraw(
-      MultivaluedMap<String, String> fields, @Context SecurityContext security) {
+  public Response withdraw(MultivaluedMap<String, String> fields) {
     FormData form = new FormData(fields);
-    PublicationView view = view(security);
+    PublicationView view = view();
     if (form.text("urgent").isEmpty()) {
       return withdrawForm(
           422, view, form, List.of(FieldError.input("urgent", "Select whether it is urgent")));
@@ -190,28 +170,24 @@ public class ReleaseController {
         release(view).rules().toEveryAgency()
             ? FlashMessage.RECORDED
             : elsewhere ? FlashMessage.RELEASE_WITHDRAWN_HERE : FlashMessage.RELEASE_WITHDRAWN,
-        (status, errors) -> withdrawForm(status, view, form, errors),
-        security);
+        (status, errors) -> withdrawForm(status, view, form, errors));
   }
 
-  private Response onTab(
-      PublicationCommand command, FormData form, FlashMessage done, SecurityContext security) {
-    return execute(
-        command, form, done, (status, errors) -> tab(status, form, errors, security), security);
+  private Response onTab(PublicationCommand command, FormData form, FlashMessage done) {
+    return execute(command, form, done, (status, errors) -> tab(status, form, errors));
   }
 
   private Response execute(
       PublicationCommand command,
       FormData form,
       FlashMessage done,
-      BiFunction<Integer, List<FieldError>, Response> again,
-      SecurityContext security) {
+      BiFunction<Integer, List<FieldError>, Response> again) {
     List<FieldError> invalid = CommandOptionFields.validate(form);
     if (!invalid.isEmpty()) {
       return again.apply(422, invalid);
     }
     return OutcomePage.of(
-        publications.execute(user(security), reference, command, CommandOptionFields.options(form)),
+        publications.execute(user(), reference, command, CommandOptionFields.options(form)),
         view -> PageResponses.redirectTo(PublicationUrls.tab(view.caseView()), done),
         (status, reasons) ->
             again.apply(status, reasons.stream().map(reason -> error(reason, form)).toList()));
@@ -229,10 +205,8 @@ public class ReleaseController {
         });
   }
 
-  private Response tab(
-      int status, FormData form, List<FieldError> errors, SecurityContext security) {
-    PublicationView view =
-        publications.view(user(security), reference).orElseThrow(NotFoundException::new);
+  private Response tab(int status, FormData form, List<FieldError> errors) {
+    PublicationView view = publications.view(user(), reference).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "publication/publication.vm",
@@ -259,14 +233,8 @@ public class ReleaseController {
         WithdrawReleasePage.of(view, release(view), form, errors));
   }
 
-  private TenantUser user(SecurityContext security) {
-    return PageCallerResolver.tenantUser(partnership, security);
-  }
-
-  private PublicationView view(SecurityContext security) {
-    return publications
-        .viewWithoutSearch(user(security), reference)
-        .orElseThrow(NotFoundException::new);
+  private PublicationView view() {
+    return publications.viewWithoutSearch(user(), reference).orElseThrow(NotFoundException::new);
   }
 
   private ReleaseView release(PublicationView view) {

@@ -8,26 +8,22 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.store.reports.LetterheadRow;
 import org.candour.application.reviews.reports.LetterheadService;
 import org.candour.http.Heavy;
 import org.candour.http.MaxBodySize;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.AcceptsFileUpload;
 import org.candour.web.common.FlashMessage;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.UploadedFormFile;
 import org.candour.web.common.form.FieldError;
@@ -39,20 +35,14 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/letterhead")
 @Controller
 @RequestScoped
-public class LetterheadController {
+public class LetterheadController extends AbstractController {
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
+  @Inject LetterheadService letterheadService;
   @Inject HttpServletRequest request;
 
-  @PathParam("partnership")
-  String partnership = "";
-
   @GET
-  public Response form(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    Caller caller = businessUnit(security);
+  public Response form(@QueryParam("done") @Nullable String done) {
+    Caller caller = businessUnit();
     LetterheadRow saved = saved(caller);
     return show(200, caller, LetterheadPage.of(caller, saved, saved, List.of()), done);
   }
@@ -61,8 +51,8 @@ public class LetterheadController {
   @AcceptsFileUpload
   @MaxBodySize(LetterheadService.MAX_LOGO_BYTES + 64 * 1024)
   @Heavy
-  public Response save(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
-    Caller caller = businessUnit(security);
+  public Response save(MultivaluedMap<String, String> fields) {
+    Caller caller = businessUnit();
     FormData form = new FormData(fields);
     Optional<UploadedFormFile> logo = UploadedFormFile.of(request);
     LetterheadService.Update update =
@@ -75,7 +65,7 @@ public class LetterheadController {
     Outcome<LetterheadRow> outcome =
         logo.filter(UploadedFormFile::tooLarge).isPresent()
             ? new Outcome.Refused<>(List.of(LetterheadService.LOGO_TOO_LARGE))
-            : casework.letterhead().save(caller.who(), update);
+            : letterheadService.save(caller.who(), update);
     return OutcomePage.of(
         outcome,
         row -> PageResponses.redirectTo(LetterheadPage.url(caller), FlashMessage.LETTERHEAD_SAVED),
@@ -91,14 +81,12 @@ public class LetterheadController {
         });
   }
 
-  private Caller businessUnit(SecurityContext security) {
-    return Optional.of(callers.requireCaller(partnership, security))
-        .filter(Caller::inBusinessUnit)
-        .orElseThrow(NotFoundException::new);
+  private Caller businessUnit() {
+    return Optional.of(caller()).filter(Caller::inBusinessUnit).orElseThrow(NotFoundException::new);
   }
 
   private LetterheadRow saved(Caller caller) {
-    return casework.letterhead().find(caller.who()).orElseThrow(NotFoundException::new);
+    return letterheadService.find(caller.who()).orElseThrow(NotFoundException::new);
   }
 
   private Response show(int status, Caller caller, LetterheadPage form, @Nullable String done) {

@@ -5,30 +5,25 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
 import org.candour.application.common.store.reports.LetterheadRow;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.application.reviews.reports.LetterheadService;
+import org.candour.web.common.AbstractController;
 
 /**
  * Serves the letterhead's logo for the preview. It renders no page, so it is not an MVC controller.
  */
 @Path("p/{partnership}/letterhead/logo")
 @RequestScoped
-public class LogoDownload {
+public class LogoDownload extends AbstractController {
 
-  @Inject Casework casework;
+  @Inject LetterheadService letterheadService;
 
   @GET
-  public Response logo(
-      @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    return casework
-        .letterhead()
-        .find(PageCallerResolver.tenantUser(partnership, security))
+  public Response logo() {
+    return letterheadService
+        .find(user())
         .filter(LetterheadRow::hasLogo)
         .map(
             row ->

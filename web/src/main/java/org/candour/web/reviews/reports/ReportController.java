@@ -10,18 +10,16 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.Optional;
-import org.candour.application.Casework;
 import org.candour.application.cases.CaseView;
 import org.candour.application.common.command.CommandOptions;
 import org.candour.application.common.command.Outcome;
 import org.candour.application.common.command.ReportCommand;
 import org.candour.application.reviews.reports.ReportSection;
+import org.candour.application.reviews.reports.ReportService;
 import org.candour.application.reviews.reports.ReportView;
 import org.candour.domain.journal.EntryBasis;
 import org.candour.domain.pathway.PeriodReportTemplate;
@@ -29,8 +27,8 @@ import org.candour.domain.rule.Reason;
 import org.candour.http.MaxBodySize;
 import org.candour.web.cases.CaseHeader;
 import org.candour.web.cases.access.DeclarationLinks;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.FlashMessage;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageResponses;
 import org.candour.web.common.Urls;
 import org.candour.web.common.form.FieldError;
@@ -43,33 +41,24 @@ import org.jspecify.annotations.Nullable;
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/report")
 @Controller
 @RequestScoped
-public class ReportController {
+public class ReportController extends AbstractController {
 
   private static final String REASON = "reason";
 
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject ReportService reportService;
 
   @PathParam("review")
   String review = "";
 
   @GET
-  public Response report(
-      @QueryParam("done") @Nullable String done, @Context SecurityContext security) {
-    return find(security)
+  public Response report(@QueryParam("done") @Nullable String done) {
+    return find()
         .map(report -> show(200, report, "", List.of(), FlashMessage.textFor(done)))
-        .orElseGet(() -> declareFirst(security));
+        .orElseGet(() -> declareFirst());
   }
 
-  private Response declareFirst(SecurityContext security) {
-    CaseView view = callers.openCase(partnership, reference, security);
+  private Response declareFirst() {
+    CaseView view = openCase();
     if (view.assessment()
         .matter()
         .flatMap(matter -> PeriodReportTemplate.of(matter.type()))
@@ -90,7 +79,7 @@ public class ReportController {
   /** Submits, signs off or returns the report, according to the {@code do} field. */
   @POST
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response send(MultivaluedMap<String, String> fields, @Context SecurityContext security) {
+  public Response send(MultivaluedMap<String, String> fields) {
     FormData form = new FormData(fields);
     long submission = number(form, "submission");
     ReportCommand command =
@@ -104,13 +93,10 @@ public class ReportController {
         new CommandOptions(
             EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
     return OutcomePage.of(
-        casework
-            .reports()
-            .execute(
-                PageCallerResolver.tenantUser(partnership, security), reference, command, options),
+        reportService.execute(user(), reference, command, options),
         report -> PageResponses.redirectTo(url(report), confirmation(report)),
         (status, reasons) -> {
-          ReportView report = require(security);
+          ReportView report = require();
           return show(
               status,
               report,
@@ -140,13 +126,10 @@ public class ReportController {
 
   @GET
   @Path("sections/{section}")
-  public Response edit(
-      @PathParam("section") String id,
-      @QueryParam("done") @Nullable String done,
-      @Context SecurityContext security) {
-    Optional<ReportView> found = find(security);
+  public Response edit(@PathParam("section") String id, @QueryParam("done") @Nullable String done) {
+    Optional<ReportView> found = find();
     if (found.isEmpty()) {
-      return declareFirst(security);
+      return declareFirst();
     }
     ReportView report = found.get();
     ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
@@ -163,10 +146,7 @@ public class ReportController {
   @POST
   @Path("sections/{section}")
   @MaxBodySize(FormBodyFilter.NARRATIVES)
-  public Response save(
-      @PathParam("section") String id,
-      MultivaluedMap<String, String> fields,
-      @Context SecurityContext security) {
+  public Response save(@PathParam("section") String id, MultivaluedMap<String, String> fields) {
     FormData form = new FormData(fields);
     String text = form.text(ReportSectionPage.TEXT);
     long revision = number(form, "revision");
@@ -174,13 +154,7 @@ public class ReportController {
         new ReportCommand.SaveReportSection(
             review, id, form.is("do", "redraft") ? Optional.empty() : Optional.of(text), revision);
     Outcome<ReportView> outcome =
-        casework
-            .reports()
-            .execute(
-                PageCallerResolver.tenantUser(partnership, security),
-                reference,
-                command,
-                CommandOptions.now());
+        reportService.execute(user(), reference, command, CommandOptions.now());
     if (outcome instanceof Outcome.Changed<ReportView> changed) {
       ReportSection theirs = changed.current().section(id).orElseThrow(NotFoundException::new);
       FieldError conflict =
@@ -200,7 +174,7 @@ public class ReportController {
         outcome,
         report -> afterSave(report, id, form.is("do", "next")),
         (status, reasons) -> {
-          ReportView report = require(security);
+          ReportView report = require();
           ReportSection section = report.section(id).orElseThrow(NotFoundException::new);
           List<FieldError> errors =
               reasons.stream()
@@ -232,14 +206,12 @@ public class ReportController {
         CaseHeader.url(report.caseView().caller(), report.caseView().reference()), review);
   }
 
-  private Optional<ReportView> find(SecurityContext security) {
-    return casework
-        .reports()
-        .view(PageCallerResolver.tenantUser(partnership, security), reference, review);
+  private Optional<ReportView> find() {
+    return reportService.view(user(), reference, review);
   }
 
-  private ReportView require(SecurityContext security) {
-    return find(security).orElseThrow(NotFoundException::new);
+  private ReportView require() {
+    return find().orElseThrow(NotFoundException::new);
   }
 
   private Response show(

@@ -6,27 +6,19 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
-import org.candour.application.Casework;
+import org.candour.application.reviews.reports.ReportService;
 import org.candour.document.pdf.GeneratedPaper;
 import org.candour.http.DownloadResponses;
 import org.candour.http.Heavy;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /** Downloads a review's report. It renders no page, so it is not an MVC controller. */
 @Path("p/{partnership}/cases/{reference}/reviews/{review}/report/download")
 @RequestScoped
-public class ReportDownload {
+public class ReportDownload extends AbstractController {
 
-  @Inject Casework casework;
-
-  @PathParam("partnership")
-  String partnership = "";
-
-  @PathParam("reference")
-  String reference = "";
+  @Inject ReportService reportService;
 
   @PathParam("review")
   String review = "";
@@ -34,21 +26,18 @@ public class ReportDownload {
   @GET
   @Path("word")
   @Heavy
-  public Response word(@Context SecurityContext security) {
-    return DownloadResponses.word(paper(security));
+  public Response word() {
+    return DownloadResponses.word(paper());
   }
 
   @GET
   @Path("pdf")
   @Heavy
-  public Response pdf(@Context SecurityContext security) {
-    return DownloadResponses.pdf(paper(security));
+  public Response pdf() {
+    return DownloadResponses.pdf(paper());
   }
 
-  private GeneratedPaper paper(SecurityContext security) {
-    return casework
-        .reports()
-        .paper(PageCallerResolver.tenantUser(partnership, security), reference, review)
-        .orElseThrow(NotFoundException::new);
+  private GeneratedPaper paper() {
+    return reportService.paper(user(), reference, review).orElseThrow(NotFoundException::new);
   }
 }

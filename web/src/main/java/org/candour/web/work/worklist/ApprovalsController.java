@@ -6,31 +6,25 @@ import jakarta.mvc.Controller;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.time.Instant;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.common.request.Caller;
+import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.HomeView;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
-import org.candour.web.common.PageResponses;
 
 /** Lists what is waiting for the user's signature, approval or confirmation. */
 @Path("p/{partnership}/approvals")
 @Controller
 @RequestScoped
-public class ApprovalsController {
-  @Inject Casework casework;
+public class ApprovalsController extends AbstractController {
+  @Inject HomeService homeService;
 
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
   @Inject PageClock clock;
 
   /**
@@ -42,11 +36,10 @@ public class ApprovalsController {
   public record ApprovalsPage(List<TaskLine> decisions, List<Link> documents) {}
 
   @GET
-  public Response show(
-      @PathParam("partnership") String partnership, @Context SecurityContext security) {
-    Caller caller = callers.requireCaller(partnership, security);
+  public Response show() {
+    Caller caller = caller();
     HomeView.Pending pending =
-        casework.home().approvals(caller.who()).orElseThrow(NotFoundException::new);
+        homeService.approvals(caller.who()).orElseThrow(NotFoundException::new);
     Instant at = clock.instant();
     return pages.show(
         "worklist/approvals.vm",
@@ -56,9 +49,6 @@ public class ApprovalsController {
             AttentionLinks.approvals(
                 caller,
                 pending,
-                casework
-                    .home()
-                    .documentApprovals(caller.who())
-                    .orElseThrow(NotFoundException::new))));
+                homeService.documentApprovals(caller.who()).orElseThrow(NotFoundException::new))));
   }
 }

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.candour.application.Casework;
 import org.candour.application.cases.returns.PendingReturnApproval;
 import org.candour.application.common.request.Caller;
 import org.candour.application.meetings.minutes.MinutesView;
 import org.candour.application.policy.DraftView;
 import org.candour.application.policy.SetupTaskState;
+import org.candour.application.policy.VersionService;
 import org.candour.application.reviews.publication.MeetingPublisher;
 import org.candour.application.work.home.Attention;
 import org.candour.application.work.home.HomeView;
@@ -34,7 +34,7 @@ import org.candour.web.reviews.documents.DocumentUrls;
 /** Finds what needs a user's attention besides their tasks, as links. */
 @ApplicationScoped
 public class AttentionLinks {
-  @Inject Casework casework;
+  @Inject VersionService versionService;
 
   /** Describing a whole policy is slow, so it is done once for each partnership's framework. */
   private final Map<PartnershipId, OpenSentences> openSentences = new ConcurrentHashMap<>();
@@ -209,7 +209,7 @@ public class AttentionLinks {
    * version.
    */
   private List<Link> versionsWithWithdrawnChanges(Caller caller) {
-    return casework.versions().toLookAt(caller.who()).stream()
+    return versionService.toLookAt(caller.who()).stream()
         .map(
             inheritedChanges ->
                 Link.to(

@@ -5,19 +5,16 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.store.PageOfCases;
+import org.candour.application.work.worklist.ListService;
 import org.candour.http.DownloadResponses;
 import org.candour.http.RateLimit;
 import org.candour.http.RateLimited;
-import org.candour.web.common.PageCallerResolver;
+import org.candour.web.common.AbstractController;
 
 /**
  * Downloads the case list and the deadline list as spreadsheets. It renders no page, so it is not
@@ -25,12 +22,8 @@ import org.candour.web.common.PageCallerResolver;
  */
 @Path("p/{partnership}/spreadsheets")
 @RequestScoped
-public class ListDownloads {
-  @Inject Casework casework;
-  @Inject PageCallerResolver callers;
-
-  @PathParam("partnership")
-  String partnership = "";
+public class ListDownloads extends AbstractController {
+  @Inject ListService listService;
 
   /**
    * Downloads the case list.
@@ -42,16 +35,10 @@ public class ListDownloads {
   @Path("cases")
   @RateLimited(RateLimit.EXPORT)
   public Response cases(
-      @QueryParam("text") @DefaultValue("") String text,
-      @QueryParam("case") List<String> found,
-      @Context SecurityContext security) {
+      @QueryParam("text") @DefaultValue("") String text, @QueryParam("case") List<String> found) {
     return DownloadResponses.workbook(
-        casework
-            .lists()
-            .casesFile(
-                callers.requireCaller(partnership, security).who(),
-                text,
-                found.stream().limit(PageOfCases.SIZE).toList()));
+        listService.casesFile(
+            caller().who(), text, found.stream().limit(PageOfCases.SIZE).toList()));
   }
 
   /** Downloads the deadlines as the work list shows them. */
@@ -60,13 +47,10 @@ public class ListDownloads {
   @RateLimited(RateLimit.EXPORT)
   public Response deadlines(
       @QueryParam("whose") @DefaultValue("mine") String whose,
-      @QueryParam("due") @DefaultValue("all") String due,
-      @Context SecurityContext security) {
+      @QueryParam("due") @DefaultValue("all") String due) {
     return DownloadResponses.workbook(
-        casework
-            .lists()
-            .dueFile(
-                callers.requireCaller(partnership, security).who(),
-                new ListRows.WorkFilter(!whose.equals("all"), ListRows.WorkFilter.Due.of(due))));
+        listService.dueFile(
+            caller().who(),
+            new ListRows.WorkFilter(!whose.equals("all"), ListRows.WorkFilter.Due.of(due))));
   }
 }

@@ -7,56 +7,51 @@ import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
-import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
-import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
-import org.candour.application.Casework;
 import org.candour.application.common.command.TenantUser;
 import org.candour.application.common.request.Caller;
 import org.candour.application.common.request.ListRows;
 import org.candour.application.common.request.PrimaryRole;
+import org.candour.application.reviews.commission.CommissionService;
 import org.candour.application.work.home.HomeService;
 import org.candour.application.work.home.HomeView;
+import org.candour.application.work.worklist.ListService;
+import org.candour.web.common.AbstractController;
 import org.candour.web.common.Link;
 import org.candour.web.common.MenuSection;
 import org.candour.web.common.Page;
-import org.candour.web.common.PageCallerResolver;
 import org.candour.web.common.PageClock;
-import org.candour.web.common.PageResponses;
 
 /** Serves the home page and, when a filter or page number is given, the full task list. */
 @Path("p/{partnership}/work")
 @Controller
 @RequestScoped
-public class WorkController {
-  @Inject Casework casework;
+public class WorkController extends AbstractController {
+  @Inject HomeService homeService;
+  @Inject CommissionService commissionService;
+  @Inject ListService listService;
   @Inject AttentionLinks attention;
-  @Inject PageCallerResolver callers;
-  @Inject PageResponses pages;
   @Inject PageClock clock;
 
   @GET
   public Response show(
-      @PathParam("partnership") String partnership,
       @QueryParam("whose") @DefaultValue("") String whose,
       @QueryParam("due") @DefaultValue("") String due,
-      @QueryParam("page") @DefaultValue("0") int page,
-      @Context SecurityContext security) {
+      @QueryParam("page") @DefaultValue("0") int page) {
     if (whose.isEmpty() && due.isEmpty() && page == 0) {
-      return home(PageCallerResolver.tenantUser(partnership, security));
+      return home(user());
     }
     return tasks(
-        callers.requireCaller(partnership, security),
+        caller(),
         new ListRows.WorkFilter(!whose.equals("all"), ListRows.WorkFilter.Due.of(due)),
         Math.max(1, page));
   }
 
   private Response home(TenantUser user) {
     HomeService.WithAttention home =
-        casework.home().viewWithAttention(user).orElseThrow(NotFoundException::new);
+        homeService.viewWithAttention(user).orElseThrow(NotFoundException::new);
     HomeView view = home.view();
     HomePage page =
         HomePage.of(view, attention.all(view.caller(), view.pending(), home.attention()));
@@ -65,13 +60,12 @@ public class WorkController {
         ? pages.show(
             page.template(),
             frame,
-            ReviewerHomePage.of(
-                page, view, casework.commissions().assignedTo(user).orElse(List.of())))
+            ReviewerHomePage.of(page, view, commissionService.assignedTo(user).orElse(List.of())))
         : pages.show(page.template(), frame, page);
   }
 
   private Response tasks(Caller caller, ListRows.WorkFilter filter, int page) {
-    ListRows.Work work = casework.lists().work(caller.who(), filter, page);
+    ListRows.Work work = listService.work(caller.who(), filter, page);
     boolean withUndated = filter.due() == ListRows.WorkFilter.Due.ALL && page == 1;
     Page frame = Page.of(caller, MenuSection.WORK, "Tasks");
     return pages.show(
@@ -79,7 +73,7 @@ public class WorkController {
         frame.withBreadcrumbs(Link.to("Home", frame.home())),
         WorkPage.of(
             work,
-            withUndated ? casework.lists().undatedTasks(caller.who(), filter.mine()) : List.of(),
+            withUndated ? listService.undatedTasks(caller.who(), filter.mine()) : List.of(),
             caller,
             filter,
             clock.instant()));

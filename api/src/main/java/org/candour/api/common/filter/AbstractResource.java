@@ -1,0 +1,88 @@
+package org.candour.api.common.filter;
+
+import jakarta.inject.Inject;
+import jakarta.ws.rs.DefaultValue;
+import jakarta.ws.rs.PathParam;
+import java.time.Instant;
+import java.time.InstantSource;
+import org.candour.api.common.problem.ProblemException;
+import org.candour.api.common.problem.Problems;
+import org.candour.application.PartnershipService;
+import org.candour.application.cases.CaseService;
+import org.candour.application.cases.CaseView;
+import org.candour.application.common.command.TenantUser;
+import org.candour.application.common.request.Caller;
+import org.candour.application.common.request.Clocks;
+import org.candour.application.common.store.ReadKind;
+import org.candour.application.people.sandbox.SandboxService;
+import org.candour.application.people.sandbox.SandboxState;
+import org.candour.domain.tenancy.PartnershipId;
+import org.candour.domain.tenancy.PersonId;
+import org.eclipse.microprofile.jwt.JsonWebToken;
+
+/**
+ * The context of an API request: who asks, and about which partnership and case. The token
+ * identifies a person and grants nothing; their permissions come from their appointments.
+ */
+public abstract class AbstractResource {
+  /** The partnership in the URL; empty if it names none. */
+  @PathParam("partnership")
+  @DefaultValue("")
+  protected String partnership = "";
+
+  /** The reference of the case in the URL; empty if it names none. */
+  @PathParam("reference")
+  @DefaultValue("")
+  protected String reference = "";
+
+  @Inject private JsonWebToken token;
+  @Inject private PartnershipService partnerships;
+  @Inject private CaseService cases;
+  @Inject private SandboxService sandboxes;
+  @Inject private InstantSource serviceClock;
+
+  /**
+   * Returns the authenticated user in the partnership or, in a sandbox, the person whom they play.
+   */
+  protected TenantUser user() {
+    PartnershipId tenant = partnershipId();
+    return sandboxes
+        .enter(tenant, account())
+        .flatMap(SandboxState::plays)
+        .map(persona -> new TenantUser(tenant, persona))
+        .orElseGet(() -> partnerships.signedIn(tenant, account()));
+  }
+
+  /** Returns the user's roles in the partnership, or responds 404 if they have none. */
+  protected Caller caller() {
+    return partnerships.caller(user()).orElseThrow(ProblemException::notFound);
+  }
+
+  /** Returns the authenticated account, which {@link #user} resolves to a person. */
+  protected PersonId account() {
+    return PersonId.of(token.getSubject())
+        .orElseThrow(() -> new ProblemException(Problems.notSignedIn()));
+  }
+
+  /** Returns the user's view of the case, or responds 404 if they have no access to it. */
+  protected CaseView openCase() {
+    return openCase(ReadKind.CASE);
+  }
+
+  /** Opens the case for a request that reads more than the case itself. */
+  protected CaseView openCase(ReadKind kind) {
+    return cases.view(user(), reference, kind).orElseThrow(ProblemException::notFound);
+  }
+
+  protected Instant now() {
+    return Clocks.now(serviceClock);
+  }
+
+  private PartnershipId partnershipId() {
+    try {
+      return new PartnershipId(partnership);
+    } catch (IllegalArgumentException malformed) {
+      throw ProblemException.notFound();
+    }
+  }
+}
