@@ -153,7 +153,7 @@ class LimitsTest {
       form.errors(sent)
           .forEach(
               (field, fault) -> {
-                if (fault.says().endsWith("must be in the years 1900 to 2150.")) {
+                if (fault.message().endsWith("must be in the years 1900 to 2150.")) {
                   boolean time = fault.remedy().orElse("").equals(JsonTimes.FORMAT_HINT);
                   refused.put(field, time ? "GivenWhen" : "GivenDay");
                 }

@@ -49,10 +49,10 @@ class OpenApiTest {
 
   @Test
   void has_the_date_of_the_newest_code_as_its_version() {
-    String says = document().getInfo().getDescription();
+    String message = document().getInfo().getDescription();
     String date = ApiVersionFallbacks.TODAY.dates().last().toString();
-    assertTrue(says.contains("This is the description of " + date), says);
-    assertTrue(says.contains(ApiVersionFallbacks.HEADER + ": " + date), says);
+    assertTrue(message.contains("This is the description of " + date), message);
+    assertTrue(message.contains(ApiVersionFallbacks.HEADER + ": " + date), message);
   }
 
   @Test

@@ -54,8 +54,8 @@ final class BackupCommand {
   }
 
   static int run(List<String> arguments, LauncherSettings settings) {
-    int most = arguments.get(0).equals(RESTORE) && arguments.contains(AS_IT_WAS) ? 4 : 3;
-    if (arguments.size() < most - 1 || arguments.size() > most) {
+    int maximum = arguments.get(0).equals(RESTORE) && arguments.contains(AS_IT_WAS) ? 4 : 3;
+    if (arguments.size() < maximum - 1 || arguments.size() > maximum) {
       System.err.println(
           "Usage: java -jar candour.jar "
               + arguments.get(0)

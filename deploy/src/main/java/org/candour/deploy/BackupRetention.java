@@ -21,8 +21,8 @@ record BackupRetention(Path in, String names) {
     return Files.exists(backup.resolve("manifest.txt"));
   }
 
-  /** Retains the newest {@code most} complete backups and deletes the rest. */
-  void retainNewest(int most) throws IOException {
+  /** Retains the newest {@code maximum} complete backups and deletes the rest. */
+  void retainNewest(int maximum) throws IOException {
     List<Path> all;
     try (Stream<Path> folders = Files.list(in)) {
       all =
@@ -33,7 +33,7 @@ record BackupRetention(Path in, String names) {
     }
     int whole = 0;
     for (Path folder : all) {
-      if (!isComplete(folder) || ++whole > most) {
+      if (!isComplete(folder) || ++whole > maximum) {
         remove(folder);
       }
     }

@@ -30,9 +30,9 @@ class ListenAddressTest {
     return ListenAddress.ofMetrics(new LauncherSettings(new Properties(), all), SERVICE);
   }
 
-  private static void assertRefused(String says, String... settings) {
+  private static void assertRefused(String message, String... settings) {
     String refused = assertThrows(StartupException.class, () -> with(settings)).getMessage();
-    assertTrue(refused.contains(says), refused);
+    assertTrue(refused.contains(message), refused);
   }
 
   @Test

@@ -99,7 +99,7 @@ public class Casework {
   private Casework(
       Store store, ReferenceDataCache cache, InstantSource clock, Optional<FileKeys> keys) {
     this.attachments = new AttachmentSearch(store, keys);
-    this.runner = new CommandRunner(store, cache, clock, attachments::words);
+    this.runner = new CommandRunner(store, cache, clock, attachments::text);
     this.queries = new QueryRunner(store, cache, clock);
   }
 

@@ -21,7 +21,7 @@ public record PartnershipService(QueryRunner queries) {
   /** Returns the partnerships in which the account has a role today. */
   public List<ListRows.Membership> of(PersonId account) {
     return queries.resolveCallers(account).stream()
-        .map(d -> new ListRows.Membership(d.who().partnership().value(), d.framework().name()))
+        .map(d -> new ListRows.Membership(d.user().partnership().value(), d.framework().name()))
         .toList();
   }
 

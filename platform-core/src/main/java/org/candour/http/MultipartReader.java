@@ -48,12 +48,12 @@ public final class MultipartReader {
     this(in, boundary, MOST);
   }
 
-  MultipartReader(InputStream in, String boundary, long most) throws IOException {
+  MultipartReader(InputStream in, String boundary, long maximum) throws IOException {
     if (boundary.isEmpty() || boundary.length() > MAX_BOUNDARY_LENGTH) {
       throw new IOException("Multipart request has no boundary");
     }
     this.in = in;
-    this.remainingBytes = most;
+    this.remainingBytes = maximum;
     this.delimiter = ("\r\n--" + boundary).getBytes(StandardCharsets.ISO_8859_1);
     buffer[to++] = '\r';
     buffer[to++] = '\n';
@@ -149,7 +149,7 @@ public final class MultipartReader {
     }
   }
 
-  private int read(byte[] into, int at, int most) throws IOException {
+  private int read(byte[] into, int at, int maximum) throws IOException {
     if (!inPart) {
       return -1;
     }
@@ -162,7 +162,7 @@ public final class MultipartReader {
       fill();
       available = safeLength();
     }
-    int read = Math.min(most, available);
+    int read = Math.min(maximum, available);
     System.arraycopy(buffer, from, into, at, read);
     from += read;
     return read;
@@ -197,8 +197,8 @@ public final class MultipartReader {
     }
 
     @Override
-    public int read(byte[] into, int at, int most) throws IOException {
-      return most == 0 ? 0 : MultipartReader.this.read(into, at, most);
+    public int read(byte[] into, int at, int maximum) throws IOException {
+      return maximum == 0 ? 0 : MultipartReader.this.read(into, at, maximum);
     }
   }
 }

@@ -20,13 +20,13 @@ public enum Rejection {
   /** A request that exceeded a rate limit. */
   FLOOD("A request over the rate limit was rejected");
 
-  private final String words;
+  private final String displayText;
 
-  Rejection(String words) {
-    this.words = words;
+  Rejection(String text) {
+    this.displayText = text;
   }
 
-  String words() {
-    return words;
+  String displayText() {
+    return displayText;
   }
 }

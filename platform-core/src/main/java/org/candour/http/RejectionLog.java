@@ -34,13 +34,13 @@ public class RejectionLog {
   }
 
   /** Records a rejection. */
-  public void recordRejection(Rejection what) {
-    line(what).ifPresent(LOG::warning);
+  public void recordRejection(Rejection rejection) {
+    line(rejection).ifPresent(LOG::warning);
   }
 
   /** Returns the line to log, or empty if one of this kind was logged less than a minute ago. */
-  synchronized Optional<String> line(Rejection what) {
-    Counter counter = counters.computeIfAbsent(what, sort -> new Counter());
+  synchronized Optional<String> line(Rejection rejection) {
+    Counter counter = counters.computeIfAbsent(rejection, sort -> new Counter());
     Instant now = clock.instant();
     counter.unlogged++;
     if (now.isBefore(next(counter.lastLogged))) {
@@ -50,7 +50,8 @@ public class RejectionLog {
     counter.unlogged = 0;
     counter.lastLogged = now;
     return Optional.of(
-        what.words() + (times == 1 ? "." : ": " + times + " times since this was last logged."));
+        rejection.displayText()
+            + (times == 1 ? "." : ": " + times + " times since this was last logged."));
   }
 
   private static Instant next(Instant lastLogged) {

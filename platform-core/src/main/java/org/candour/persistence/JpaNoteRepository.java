@@ -46,8 +46,8 @@ record JpaNoteRepository(JpaRowAccess rows, SqlNoteQueries queries) implements N
   }
 
   @Override
-  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int most) {
-    return queries.tasks(partnership, scope, most);
+  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int maximum) {
+    return queries.tasks(partnership, scope, maximum);
   }
 
   @Override

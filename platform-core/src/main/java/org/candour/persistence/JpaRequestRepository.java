@@ -38,12 +38,12 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
   }
 
   @Override
-  public List<RefusalRow> unchainedRefusals(PartnershipId partnership, int most, long newer) {
+  public List<RefusalRow> unchainedRefusals(PartnershipId partnership, int maximum, long newer) {
     return sql.query(
         "select person, refused_at, operation, subject, rule_ids from refusal where partnership = ?"
             + " order by id desc limit ? offset ?",
         JpaRequestRepository::refusal,
-        List.of(partnership.value(), most, newer));
+        List.of(partnership.value(), maximum, newer));
   }
 
   @Override
@@ -79,7 +79,7 @@ record JpaRequestRepository(JpaRowAccess rows, Sql sql) implements RequestReposi
                         read.id(),
                         read.person().value(),
                         SqlTimestamps.forStorage(read.at()),
-                        read.what().name(),
+                        read.kind().name(),
                         read.subject().orElse(null),
                         read.part(),
                         read.capacity(),

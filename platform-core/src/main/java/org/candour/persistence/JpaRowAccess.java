@@ -22,8 +22,8 @@ record JpaRowAccess(EntityManager em) {
     return named(query, type, named).getResultList();
   }
 
-  <T> List<T> list(String query, Class<T> type, Map<String, Object> named, int most) {
-    return named(query, type, named).setMaxResults(most).getResultList();
+  <T> List<T> list(String query, Class<T> type, Map<String, Object> named, int maximum) {
+    return named(query, type, named).setMaxResults(maximum).getResultList();
   }
 
   /** Runs a query that returns at most one result. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public record AuditEntryRow(
     String subject,
-    long place,
+    long sequence,
     int format,
     ByteString previous,
     ByteString hash,

@@ -17,7 +17,7 @@ public interface AuditTrailSnapshot {
   List<VerificationKey> keys();
 
   /** Returns the heads after a counter, in order, up to a limit. */
-  List<SignedTreeHead> heads(long after, int most);
+  List<SignedTreeHead> heads(long after, int maximum);
 
   /** Returns the leaves added by the heads in this inclusive counter range, ordered by counter. */
   List<StampedLeaf> leaves(long from, long to);

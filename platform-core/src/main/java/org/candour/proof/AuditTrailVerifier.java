@@ -166,13 +166,13 @@ public final class AuditTrailVerifier {
     }
   }
 
-  private static IntegrityViolation textViolation(MerkleLeaf leaf, String says) {
+  private static IntegrityViolation textViolation(MerkleLeaf leaf, String message) {
     return new IntegrityViolation(
         IntegrityViolation.Kind.TEXT,
         (leaf.kind() == MerkleLeaf.Kind.FRAMEWORK ? "Framework version " : "Calendar version ")
             + leaf.id(),
         0,
-        says);
+        message);
   }
 
   /** Verifies the journals, prefetching the next parts on another thread. */
@@ -218,7 +218,7 @@ public final class AuditTrailVerifier {
     int at = 0;
     for (AuditEntryRow row : part.rows()) {
       int from = at;
-      while (at < part.values().size() && part.values().get(at).place() <= row.place()) {
+      while (at < part.values().size() && part.values().get(at).sequence() <= row.sequence()) {
         at++;
       }
       check.checkEntry(row, part.values().subList(from, at));
@@ -256,9 +256,9 @@ public final class AuditTrailVerifier {
                 "The journal of " + leaf.id(),
                 0,
                 "it is gone; "
-                    + VerificationText.count(leaf.place(), "entry")
+                    + VerificationText.count(leaf.sequence(), "entry")
                     + " of it "
-                    + (leaf.place() == 1 ? "was" : "were")
+                    + (leaf.sequence() == 1 ? "was" : "were")
                     + " signed."));
       }
     }

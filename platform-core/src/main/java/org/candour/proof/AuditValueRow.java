@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record AuditValueRow(
     String subject,
-    long place,
+    long sequence,
     String id,
     Optional<ByteString> salt,
     Optional<ByteString> content,

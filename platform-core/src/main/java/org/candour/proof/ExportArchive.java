@@ -137,7 +137,7 @@ public final class ExportArchive {
         new StringBuilder("{\"subject\":\"")
             .append(row.subject())
             .append("\",\"place\":")
-            .append(row.place())
+            .append(row.sequence())
             .append(",\"format\":")
             .append(row.format())
             .append(",\"previous\":\"")
@@ -156,7 +156,7 @@ public final class ExportArchive {
         new StringBuilder("{\"subject\":\"")
             .append(value.subject())
             .append("\",\"place\":")
-            .append(value.place())
+            .append(value.sequence())
             .append(",\"id\":\"")
             .append(value.id())
             .append('"');

@@ -91,7 +91,7 @@ public record ExportBuilder(
             + "\",\"reference\":\""
             + reference
             + "\""
-            + decision.map(place -> ",\"decision\":" + place).orElse("")
+            + decision.map(sequence -> ",\"decision\":" + sequence).orElse("")
             + ",\"made\":\""
             + made
             + "\"}\n");

@@ -74,20 +74,20 @@ public final class ExportVerifier {
         : "The decision in entry " + about.text("decision") + " of case " + reference;
   }
 
-  void addViolation(IntegrityViolation.Kind kind, String where, long place, String says) {
-    violations.add(new IntegrityViolation(kind, where, place, says));
+  void addViolation(IntegrityViolation.Kind kind, String where, long sequence, String message) {
+    violations.add(new IntegrityViolation(kind, where, sequence, message));
   }
 
   void addViolation(IntegrityViolation violation) {
     violations.add(violation);
   }
 
-  void found(String says) {
-    found.add(says);
+  void found(String message) {
+    found.add(message);
   }
 
-  void addNote(String says) {
-    notes.add(says);
+  void addNote(String message) {
+    notes.add(message);
   }
 
   int violationCount() {
@@ -229,9 +229,12 @@ public final class ExportVerifier {
       headStore
           .describeMismatch(signed)
           .ifPresent(
-              says ->
+              message ->
                   addViolation(
-                      IntegrityViolation.Kind.OUTSIDE, "The signed head", 0, "it " + says + "."));
+                      IntegrityViolation.Kind.OUTSIDE,
+                      "The signed head",
+                      0,
+                      "it " + message + "."));
     }
     reportHead(signed);
     return Optional.of(signed);

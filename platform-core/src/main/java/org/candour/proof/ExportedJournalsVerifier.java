@@ -102,7 +102,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
 
   private List<AuditValueRow> values(AuditEntryRow row) {
     return export.rows().values().stream()
-        .filter(v -> v.subject().equals(row.subject()) && v.place() == row.place())
+        .filter(v -> v.subject().equals(row.subject()) && v.sequence() == row.sequence())
         .toList();
   }
 
@@ -112,11 +112,11 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
     int before = faults();
     for (ExportedRows.Line line : lines) {
       AuditEntryRow row = line.row();
-      if (!row.hashMatches(signed.head().partnership(), row.place())) {
+      if (!row.hashMatches(signed.head().partnership(), row.sequence())) {
         export.addViolation(
             IntegrityViolation.Kind.CHANGED,
-            journal.entryName(row.place()),
-            row.place(),
+            journal.entryName(row.sequence()),
+            row.sequence(),
             "its content was changed.");
       }
       boolean signedToo =
@@ -124,15 +124,15 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
               && line.path().isPresent()
               && Merkle.verifyInclusion(
                   Merkle.leaf(row.hash()),
-                  row.place() - 1,
-                  leaf.get().place(),
+                  row.sequence() - 1,
+                  leaf.get().sequence(),
                   line.path().get(),
                   leaf.get().entries());
       if (!signedToo) {
         export.addViolation(
             IntegrityViolation.Kind.REWRITTEN,
-            journal.entryName(row.place()),
-            row.place(),
+            journal.entryName(row.sequence()),
+            row.sequence(),
             "its path does not lead to what was signed of the journal.");
       }
     }
@@ -202,14 +202,14 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
     MinimalJsonParser.Node sitting = copy.get();
     Optional<AuditEntryRow> bodyEntry =
         bodyRows().stream()
-            .filter(r -> Long.toString(r.place()).equals(sitting.text("place")))
+            .filter(r -> Long.toString(r.sequence()).equals(sitting.text("place")))
             .filter(r -> r.hash().hex().equals(sitting.text("hash")))
             .findFirst();
     if (bodyEntry.isEmpty()) {
       export.addViolation(
           IntegrityViolation.Kind.MISSING,
-          journal.entryName(row.place()),
-          row.place(),
+          journal.entryName(row.sequence()),
+          row.sequence(),
           "it depends on a meeting at entry "
               + sitting.text("place")
               + " of the body's journal, which is not in the file as it was copied.");
@@ -228,7 +228,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
             });
     if (withoutArrival.isEmpty()) {
       export.found(
-          journal.entryName(row.place())
+          journal.entryName(row.sequence())
               + ": the attendance it depends on ("
               + VerificationText.count(sitting.field("present").items().size(), "seat")
               + ", "
@@ -237,8 +237,8 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
     } else {
       export.addViolation(
           IntegrityViolation.Kind.MISSING,
-          journal.entryName(row.place()),
-          row.place(),
+          journal.entryName(row.sequence()),
+          row.sequence(),
           "it counts as present, and no arrival is in the body's journal: "
               + String.join("; ", withoutArrival)
               + ".");
@@ -257,7 +257,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
   private Set<String> arrived(String meeting, AuditEntryRow last) {
     Set<String> came = new HashSet<>();
     for (AuditEntryRow row : bodyRows()) {
-      if (row.subject().equals(last.subject()) && row.place() <= last.place()) {
+      if (row.subject().equals(last.subject()) && row.sequence() <= last.sequence()) {
         row.content()
             .flatMap(ExportedJournalsVerifier::read)
             .map(ParsedEntry::event)
@@ -279,7 +279,7 @@ record ExportedJournalsVerifier(ExportVerifier export, SignedTreeHead signed) {
         Map.of("decision-made", "a decision", "disagreement-settled", "a disagreement settled");
     Optional<ParsedEntry> parsedEntry =
         lines.stream()
-            .filter(l -> Long.toString(l.row().place()).equals(place))
+            .filter(l -> Long.toString(l.row().sequence()).equals(place))
             .flatMap(l -> l.row().content().stream())
             .findFirst()
             .flatMap(ExportedJournalsVerifier::read)

@@ -148,6 +148,6 @@ public final class ExternalHeadStore {
         .or(
             () ->
                 Optional.of("is missing from the copy outside the database, which has later heads"))
-        .filter(says -> !says.isEmpty());
+        .filter(message -> !message.isEmpty());
   }
 }

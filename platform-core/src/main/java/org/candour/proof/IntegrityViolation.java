@@ -4,10 +4,10 @@ package org.candour.proof;
  * An integrity violation found during verification.
  *
  * @param where a description of the case, body, text or head
- * @param place the entry's sequence number; 0 if it concerns no entry
- * @param says the problem, as a sentence
+ * @param sequence the entry's sequence number; 0 if it concerns no entry
+ * @param message the problem, as a sentence
  */
-public record IntegrityViolation(Kind kind, String where, long place, String says) {
+public record IntegrityViolation(Kind kind, String where, long sequence, String message) {
 
   /** The kind of violation. */
   public enum Kind {
@@ -53,6 +53,6 @@ public record IntegrityViolation(Kind kind, String where, long place, String say
 
   /** Formats the location and problem as one line. */
   public String line() {
-    return where + ": " + says;
+    return where + ": " + message;
   }
 }

@@ -41,7 +41,7 @@ public record JournalIdentity(
   }
 
   /** Returns an entry's name for reports. */
-  String entryName(long place) {
-    return displayName() + ", entry " + place;
+  String entryName(long sequence) {
+    return displayName() + ", entry " + sequence;
   }
 }

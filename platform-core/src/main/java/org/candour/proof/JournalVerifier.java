@@ -26,7 +26,7 @@ final class JournalVerifier {
   private final List<IntegrityViolation> violations = new ArrayList<>();
   private final Map<Long, RestoreEntry> restored = new LinkedHashMap<>();
   private ByteString previous = Sha256.START;
-  private long place;
+  private long sequence;
   private int nextLeaf;
   private long signedUpTo;
   private boolean broken;
@@ -48,24 +48,24 @@ final class JournalVerifier {
     if (broken) {
       return;
     }
-    place++;
-    if (row.place() != place) {
+    sequence++;
+    if (row.sequence() != sequence) {
       addViolation(
           IntegrityViolation.Kind.MISSING,
-          "is missing; the next one present is entry " + row.place() + ".");
+          "is missing; the next one present is entry " + row.sequence() + ".");
       return;
     }
     if (!row.previous().equals(previous)) {
       addViolation(
           IntegrityViolation.Kind.UNLINKED,
-          place == 1
+          sequence == 1
               ? "does not begin the journal as a first entry does."
               : "does not follow entry "
-                  + (place - 1)
+                  + (sequence - 1)
                   + ": its previous hash does not match that entry.");
       return;
     }
-    if (!row.hashMatches(partnership, place)) {
+    if (!row.hashMatches(partnership, sequence)) {
       addViolation(IntegrityViolation.Kind.CHANGED, "its content was changed.");
       return;
     }
@@ -87,7 +87,7 @@ final class JournalVerifier {
     checkReference(parsedEntry);
     values(parsedEntry.commitments(), values);
     erasedOnRecord.addAll(parsedEntry.erased());
-    RestoreEntry.of(parsedEntry).ifPresent(restoreEntry -> restored.put(place, restoreEntry));
+    RestoreEntry.of(parsedEntry).ifPresent(restoreEntry -> restored.put(sequence, restoreEntry));
   }
 
   private void checkColumns(AuditEntryRow row, ParsedEntry parsedEntry) {
@@ -140,10 +140,10 @@ final class JournalVerifier {
           IntegrityViolation.Kind.VALUE_MISSING,
           "a personal value that it commits to is missing, and no erasure is recorded.");
     } else if (value.erased().isPresent()) {
-      tombstones.put(id, place);
+      tombstones.put(id, sequence);
       erased++;
     } else if (value.salt().isPresent() && value.content().isPresent()) {
-      presentValues.put(id, place);
+      presentValues.put(id, sequence);
       String actual = Sha256.commitment(value.salt().get(), value.content().get()).hex();
       if (!actual.equals(commitment)) {
         addViolation(
@@ -159,15 +159,16 @@ final class JournalVerifier {
 
   /** Compares the chain with every signed leaf up to this sequence number. */
   private void checkSignedLeaves() {
-    while (nextLeaf < leaves.size() && leaves.get(nextLeaf).leaf().place() <= place) {
+    while (nextLeaf < leaves.size() && leaves.get(nextLeaf).leaf().sequence() <= sequence) {
       StampedLeaf signed = leaves.get(nextLeaf++);
       MerkleLeaf leaf = signed.leaf();
       boolean same =
-          leaf.place() == place
+          leaf.sequence() == sequence
               && leaf.hash().equals(previous)
               && leaf.entries().equals(tree.root());
       if (!same) {
-        String from = signedUpTo + 1 == place ? "entry " + place : between(signedUpTo + 1, place);
+        String from =
+            signedUpTo + 1 == sequence ? "entry " + sequence : between(signedUpTo + 1, sequence);
         violations.add(
             new IntegrityViolation(
                 IntegrityViolation.Kind.REWRITTEN,
@@ -181,7 +182,7 @@ final class JournalVerifier {
         broken = true;
         return;
       }
-      signedUpTo = place;
+      signedUpTo = sequence;
     }
   }
 
@@ -189,8 +190,8 @@ final class JournalVerifier {
     return "one of the entries " + first + " to " + last;
   }
 
-  private void addViolation(IntegrityViolation.Kind kind, String says) {
-    violations.add(new IntegrityViolation(kind, journal.entryName(place), place, says));
+  private void addViolation(IntegrityViolation.Kind kind, String message) {
+    violations.add(new IntegrityViolation(kind, journal.entryName(sequence), sequence, message));
     broken = true;
   }
 
@@ -206,17 +207,17 @@ final class JournalVerifier {
   }
 
   private void reportTruncation(StampedLeaf last) {
-    long gone = last.leaf().place() - place;
+    long gone = last.leaf().sequence() - sequence;
     violations.add(
         new IntegrityViolation(
             IntegrityViolation.Kind.CUT,
-            journal.entryName(place + 1),
-            place + 1,
-            (place == 0 ? "the journal is empty" : "the journal ends at entry " + place)
+            journal.entryName(sequence + 1),
+            sequence + 1,
+            (sequence == 0 ? "the journal is empty" : "the journal ends at entry " + sequence)
                 + ", and "
                 + last.describeHead()
                 + " covers "
-                + last.leaf().place()
+                + last.leaf().sequence()
                 + ": the last "
                 + VerificationText.count(gone, "entry")
                 + (gone == 1 ? " was" : " were")
@@ -260,12 +261,12 @@ final class JournalVerifier {
 
   /** Returns the number of entries read, up to the first invalid one. */
   long entries() {
-    return place;
+    return sequence;
   }
 
   /** Returns the number of valid entries not yet covered by a signed tree head. */
   long unsigned() {
-    return broken ? 0 : place - signedUpTo;
+    return broken ? 0 : sequence - signedUpTo;
   }
 
   /** Returns the number of erased personal values. */

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
  * content is {@link #line}.
  *
  * @param id the subject of a journal, or the version of a text
- * @param place the journal's entry count; 1 for a text
+ * @param sequence the journal's entry count; 1 for a text
  * @param hash the hash of the journal's last entry, or the SHA-256 of the text
  * @param entries the Merkle root of the journal's entry hashes in sequence; for a text, its hash
  *     again
  */
-public record MerkleLeaf(Kind kind, String id, long place, ByteString hash, ByteString entries)
+public record MerkleLeaf(Kind kind, String id, long sequence, ByteString hash, ByteString entries)
     implements Comparable<MerkleLeaf> {
   private static final String FORMAT_PREFIX = "candour-leaf 1";
   private static final Pattern LINE =
@@ -52,7 +52,8 @@ public record MerkleLeaf(Kind kind, String id, long place, ByteString hash, Byte
 
   /** Returns the canonical line, without a line terminator. */
   public String line() {
-    return String.join(" ", FORMAT_PREFIX, key(), Long.toString(place), hash.hex(), entries.hex());
+    return String.join(
+        " ", FORMAT_PREFIX, key(), Long.toString(sequence), hash.hex(), entries.hex());
   }
 
   /**

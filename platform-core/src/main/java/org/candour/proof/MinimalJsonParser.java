@@ -29,8 +29,8 @@ final class MinimalJsonParser {
   record Node(Map<String, Node> fields, List<Node> items, Optional<String> scalar) {
     private static final Node NOTHING = new Node(Map.of(), List.of(), Optional.empty());
 
-    private static Node of(String words) {
-      return new Node(Map.of(), List.of(), Optional.of(words));
+    private static Node of(String text) {
+      return new Node(Map.of(), List.of(), Optional.of(text));
     }
 
     /** Returns the named field, or an empty node. */

@@ -14,7 +14,7 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
     if (violation.kind() == IntegrityViolation.Kind.REWRITTEN) {
       return firstBrokenLink().flatMap(this::explain);
     }
-    return row(violation.place())
+    return row(violation.sequence())
         .flatMap(
             row -> findOriginalPosition(row, violation).or(() -> findContentOwner(row, violation)));
   }
@@ -26,26 +26,29 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
       if (!row.previous().equals(previous)) {
         return Optional.of(
             new IntegrityViolation(
-                IntegrityViolation.Kind.UNLINKED, journal.entryName(row.place()), row.place(), ""));
+                IntegrityViolation.Kind.UNLINKED,
+                journal.entryName(row.sequence()),
+                row.sequence(),
+                ""));
       }
       previous = row.hash();
     }
     return Optional.empty();
   }
 
-  private Optional<AuditEntryRow> row(long place) {
-    return all.stream().filter(row -> row.place() == place).findFirst();
+  private Optional<AuditEntryRow> row(long sequence) {
+    return all.stream().filter(row -> row.sequence() == sequence).findFirst();
   }
 
   private Optional<IntegrityViolation> findOriginalPosition(
       AuditEntryRow row, IntegrityViolation violation) {
-    if (row.hashMatches(partnership, row.place())) {
+    if (row.hashMatches(partnership, row.sequence())) {
       return Optional.empty();
     }
     for (long from = 1; from <= all.size() + 1L; from++) {
       if (row.hashMatches(partnership, from)) {
         boolean swapped =
-            row(from).map(other -> other.hashMatches(partnership, row.place())).orElse(false);
+            row(from).map(other -> other.hashMatches(partnership, row.sequence())).orElse(false);
         return Optional.of(
             asMoved(
                 violation,
@@ -53,7 +56,7 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
                     ? "it and entry " + from + " were swapped."
                     : "this entry was written as entry "
                         + from
-                        + (from < row.place()
+                        + (from < row.sequence()
                             ? ": an entry was inserted before it."
                             : ": an entry before it was removed.")));
       }
@@ -65,16 +68,16 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
   private Optional<IntegrityViolation> findContentOwner(
       AuditEntryRow row, IntegrityViolation violation) {
     return all.stream()
-        .filter(other -> other.place() != row.place())
-        .filter(other -> withContentOf(other, row).hashMatches(partnership, other.place()))
+        .filter(other -> other.sequence() != row.sequence())
+        .filter(other -> withContentOf(other, row).hashMatches(partnership, other.sequence()))
         .findFirst()
-        .map(other -> asMoved(violation, "its bytes are those of entry " + other.place() + "."));
+        .map(other -> asMoved(violation, "its bytes are those of entry " + other.sequence() + "."));
   }
 
   private static AuditEntryRow withContentOf(AuditEntryRow row, AuditEntryRow bytes) {
     return new AuditEntryRow(
         row.subject(),
-        row.place(),
+        row.sequence(),
         row.format(),
         row.previous(),
         row.hash(),
@@ -82,8 +85,8 @@ record MovedEntryDetector(String partnership, JournalIdentity journal, List<Audi
         row.columns());
   }
 
-  private static IntegrityViolation asMoved(IntegrityViolation violation, String says) {
+  private static IntegrityViolation asMoved(IntegrityViolation violation, String message) {
     return new IntegrityViolation(
-        IntegrityViolation.Kind.MOVED, violation.where(), violation.place(), says);
+        IntegrityViolation.Kind.MOVED, violation.where(), violation.sequence(), message);
   }
 }

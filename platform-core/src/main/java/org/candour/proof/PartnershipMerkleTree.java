@@ -41,7 +41,7 @@ public final class PartnershipMerkleTree {
   }
 
   private static long count(MerkleLeaf leaf) {
-    return leaf.kind() == MerkleLeaf.Kind.JOURNAL ? leaf.place() : 0;
+    return leaf.kind() == MerkleLeaf.Kind.JOURNAL ? leaf.sequence() : 0;
   }
 
   public int size() {

@@ -38,27 +38,27 @@ final class ProjectionVerifier {
 
   private void checkAppointments(Map<String, String> listed, Map<String, String> journal) {
     listed.forEach(
-        (id, words) -> {
+        (id, text) -> {
           String inJournal = journal.get(id);
           if (inJournal == null) {
-            checkAppointments(words + " is listed, and no entry says so.");
-          } else if (!inJournal.equals(words)) {
-            checkAppointments(words + " is listed, and the journal says: " + inJournal + ".");
+            checkAppointments(text + " is listed, and no entry says so.");
+          } else if (!inJournal.equals(text)) {
+            checkAppointments(text + " is listed, and the journal says: " + inJournal + ".");
           }
         });
     new TreeMap<>(journal)
         .forEach(
-            (id, words) -> {
+            (id, text) -> {
               if (!listed.containsKey(id)) {
-                checkAppointments(words + " is in the journal, and is not listed.");
+                checkAppointments(text + " is in the journal, and is not listed.");
               }
             });
   }
 
-  private void checkAppointments(String says) {
+  private void checkAppointments(String message) {
     violations.add(
         new IntegrityViolation(
-            IntegrityViolation.Kind.APPOINTED, "The list of appointments", 0, says));
+            IntegrityViolation.Kind.APPOINTED, "The list of appointments", 0, message));
   }
 
   /** Checks that the issued reference numbers match the existing cases. */

@@ -32,9 +32,9 @@ record RestoreEntry(Instant backup, long kept, long lost, String hash) {
   }
 
   /** Returns whether the first head that covers the entry was signed after the restore. */
-  boolean isSignedAfterRestore(long place, List<StampedLeaf> leaves) {
+  boolean isSignedAfterRestore(long sequence, List<StampedLeaf> leaves) {
     return leaves.stream()
-        .filter(stampedLeaf -> stampedLeaf.leaf().place() >= place)
+        .filter(stampedLeaf -> stampedLeaf.leaf().sequence() >= sequence)
         .findFirst()
         .map(stampedLeaf -> stampedLeaf.counter() > kept)
         .orElse(false);

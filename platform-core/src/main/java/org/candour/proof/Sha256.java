@@ -35,14 +35,14 @@ final class Sha256 {
       ByteString previous,
       String partnership,
       String subject,
-      long place,
+      long sequence,
       int format,
       ByteString stored) {
     return of(
         previous.raw(),
         lengthPrefixed(partnership),
         lengthPrefixed(subject),
-        ByteBuffer.allocate(12).putLong(place).putInt(format).array(),
+        ByteBuffer.allocate(12).putLong(sequence).putInt(format).array(),
         stored.raw());
   }
 

@@ -200,13 +200,13 @@ public final class TreeHeadDirectory {
       if (!newest
           .map(n -> after.heads(counter - 1).stream().findFirst().equals(newest))
           .orElse(true)) {
-        String says =
+        String message =
             "signed head "
                 + counter
                 + " of "
                 + partnership
                 + " exists outside the database, but not in it";
-        from = after.lastRestoredCounter().orElseThrow(() -> new IllegalStateException(says));
+        from = after.lastRestoredCounter().orElseThrow(() -> new IllegalStateException(message));
       }
       write(channel, from, after);
       lock.release();

@@ -107,12 +107,15 @@ final class TreeHeadVerifier {
     }
   }
 
-  private void differs(String says) {
+  private void differs(String message) {
     if (differs.isEmpty()) {
       differs =
           Optional.of(
               new IntegrityViolation(
-                  IntegrityViolation.Kind.OUTSIDE, "Signed head " + counter, counter, says + "."));
+                  IntegrityViolation.Kind.OUTSIDE,
+                  "Signed head " + counter,
+                  counter,
+                  message + "."));
     }
   }
 
@@ -128,7 +131,9 @@ final class TreeHeadVerifier {
 
   /** Returns the external heads that are missing from the database, in the order they were lost. */
   List<ExternalHeadStore.LostHeads> lost() {
-    return differs.map(first -> headStore.lostAfter(first.place() - 1)).orElseGet(headStore::lost);
+    return differs
+        .map(first -> headStore.lostAfter(first.sequence() - 1))
+        .orElseGet(headStore::lost);
   }
 
   /** Returns the violation for a mismatch between the external copy and the database. */
@@ -142,9 +147,10 @@ final class TreeHeadVerifier {
                 "was replaced, and no signed entry says that the database was restored."));
   }
 
-  private void addViolation(IntegrityViolation.Kind kind, String says) {
+  private void addViolation(IntegrityViolation.Kind kind, String message) {
     if (violations.isEmpty()) {
-      violations.add(new IntegrityViolation(kind, "Signed head " + counter, counter, says + "."));
+      violations.add(
+          new IntegrityViolation(kind, "Signed head " + counter, counter, message + "."));
     }
   }
 

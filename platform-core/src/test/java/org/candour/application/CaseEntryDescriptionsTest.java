@@ -410,15 +410,17 @@ class CaseEntryDescriptionsTest {
   }
 
   private static String line(FormattedEntry formattedEntry) {
-    String says =
-        formattedEntry.says().isEmpty() ? "" : " | " + String.join(" ", formattedEntry.says());
-    return formattedEntry.entry().place() + " " + formattedEntry.title() + says;
+    String message =
+        formattedEntry.sentences().isEmpty()
+            ? ""
+            : " | " + String.join(" ", formattedEntry.sentences());
+    return formattedEntry.entry().sequence() + " " + formattedEntry.title() + message;
   }
 
   @Test
   void has_a_description() {
     CaseView view = view();
-    CaseEntryFormatter formatter = view.words();
+    CaseEntryFormatter formatter = view.formatter();
     List<String> lines = view.history().stream().map(e -> line(formatter.of(e))).toList();
     assertEquals(SAID, String.join("\n", lines) + "\n");
   }
@@ -430,11 +432,11 @@ class CaseEntryDescriptionsTest {
         new ExportSummary(view, view.history(), Optional.empty(), Facts.none(), NOW).text();
     for (JournalEntry entry : view.history()) {
       String title =
-          view.words()
+          view.formatter()
               .title(entry)
               .replace("Mo Field", "Business Manager")
               .replace("Ash Ford", "A user");
-      assertTrue(export.contains(entry.place() + ". " + title + ", 1 April 2026, "), title);
+      assertTrue(export.contains(entry.sequence() + ". " + title + ", 1 April 2026, "), title);
     }
     assertTrue(export.contains("Reason given: The chair was away."), export);
     assertFalse(export.contains("Mo Field") || export.contains("ash"), export);

@@ -45,7 +45,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
                 .casework()
                 .meetings()
                 .call(
-                    before.who("manager"),
+                    before.user("manager"),
                     "panel",
                     starts,
                     MeetingMode.IN_ROOM,
@@ -95,7 +95,7 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
     String reference =
-        done(at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+        done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
             .reference();
     at.onCase("manager", reference, done("request", Optional.empty(), Optional.empty()));
     at.onCase("manager", reference, new AgencyCommand.NameAgencies("review-1", Set.of("police")));
@@ -133,17 +133,17 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   public Optional<String> outcome(Casework casework, String person) {
-    MeetingView view = casework.meetings().view(at.who(person), "panel", meeting).orElseThrow();
+    MeetingView view = casework.meetings().view(at.user(person), "panel", meeting).orElseThrow();
     assertEquals(
         view.status().items().get(0).concluded().equals(Optional.of("review")),
-        view.history().stream().anyMatch(e -> e.what() instanceof AgendaEvent.ItemConcluded));
+        view.history().stream().anyMatch(e -> e.event() instanceof AgendaEvent.ItemConcluded));
     return view.status().items().get(0).concluded();
   }
 
   /** Reports, as this person, that the nurse left. */
   public Outcome<MeetingView> by(String person, CommandOptions report) {
     MeetingCommand left = new AttendanceCommand.Depart(new PersonId("nurse"));
-    return at.casework().meetings().execute(at.who(person), "panel", meeting, left, report);
+    return at.casework().meetings().execute(at.user(person), "panel", meeting, left, report);
   }
 
   public CommandOptions report(int since) {
@@ -156,19 +156,19 @@ public record DecidedCase(PanelFixture at, String reference, String meeting) {
   }
 
   public CaseView now() {
-    return at.casework().cases().view(at.who("manager"), reference).orElseThrow();
+    return at.casework().cases().view(at.user("manager"), reference).orElseThrow();
   }
 
   public List<AttendanceCorrected> corrections() {
     return now().history().stream()
-        .map(e -> e.what())
+        .map(e -> e.event())
         .filter(AttendanceCorrected.class::isInstance)
         .map(AttendanceCorrected.class::cast)
         .toList();
   }
 
   public List<String> attentionItems() {
-    return now().assessment().findings().stream().map(f -> f.reason().says()).toList();
+    return now().assessment().findings().stream().map(f -> f.reason().message()).toList();
   }
 
   public static AttendanceCommand.Arrive arrives(

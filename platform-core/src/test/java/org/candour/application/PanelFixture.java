@@ -40,7 +40,7 @@ public record PanelFixture(TestStore db, Instant now) {
     return new Casework(db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> now);
   }
 
-  public TenantUser who(String person) {
+  public TenantUser user(String person) {
     return new TenantUser(db.here(), new PersonId(person));
   }
 
@@ -67,11 +67,11 @@ public record PanelFixture(TestStore db, Instant now) {
   }
 
   public void onCase(String person, String reference, CaseCommand command) {
-    done(casework().cases().execute(who(person), reference, command, CommandOptions.now()));
+    done(casework().cases().execute(user(person), reference, command, CommandOptions.now()));
   }
 
   public MeetingView execute(String meeting, CommandOptions options, MeetingCommand command) {
-    return done(casework().meetings().execute(who("manager"), "panel", meeting, command, options));
+    return done(casework().meetings().execute(user("manager"), "panel", meeting, command, options));
   }
 
   /** Returns the result of a command, failing if it was refused. */

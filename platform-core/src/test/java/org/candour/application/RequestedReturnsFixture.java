@@ -51,7 +51,7 @@ public record RequestedReturnsFixture(TestStore db, Casework casework, String re
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
     CaseView referred =
-        done(casework.cases().refer(who(db, "ann"), referral, CommandOptions.now()));
+        done(casework.cases().refer(user(db, "ann"), referral, CommandOptions.now()));
     return new RequestedReturnsFixture(db, casework, referred.reference());
   }
 
@@ -71,21 +71,21 @@ public record RequestedReturnsFixture(TestStore db, Casework casework, String re
                 Optional.empty()));
   }
 
-  public static TenantUser who(TestStore db, String person) {
+  public static TenantUser user(TestStore db, String person) {
     return new TenantUser(db.here(), new PersonId(person));
   }
 
   public Outcome<CaseView> does(String person, CaseCommand command, CommandOptions options) {
-    return casework.cases().execute(who(db, person), reference, command, options);
+    return casework.cases().execute(user(db, person), reference, command, options);
   }
 
   public CaseView seen() {
-    return casework.cases().view(who(db, "ben"), reference).orElseThrow();
+    return casework.cases().view(user(db, "ben"), reference).orElseThrow();
   }
 
   public long extensions() {
     return seen().history().stream()
-        .filter(e -> e.what() instanceof ProgressEvent.Extended)
+        .filter(e -> e.event() instanceof ProgressEvent.Extended)
         .count();
   }
 

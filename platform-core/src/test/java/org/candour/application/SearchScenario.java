@@ -43,7 +43,7 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
   }
 
   public TenantUser manager() {
-    return panel.who("manager");
+    return panel.user("manager");
   }
 
   public AttachmentService attachments() {
@@ -98,7 +98,8 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
   public void confirmMinutes() {
     MinutesView sent = onMinutes("manager", new MinutesCommand.SendMinutes(Optional.empty()));
     onMinutes(
-        "director", new MinutesCommand.AnswerMinutes(sent.sent().orElseThrow().place(), true, ""));
+        "director",
+        new MinutesCommand.AnswerMinutes(sent.sent().orElseThrow().sequence(), true, ""));
   }
 
   private MinutesView onMinutes(String person, MinutesCommand command) {
@@ -106,7 +107,7 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
         casework()
             .minutes()
             .execute(
-                panel.who(person),
+                panel.user(person),
                 "panel",
                 meeting,
                 command,
@@ -127,14 +128,14 @@ public record SearchScenario(PanelFixture panel, String reference, String meetin
     assertThat(
             casework()
                 .notes()
-                .save(panel.who(person), caseReference, "note", text, Optional.empty(), false))
+                .save(panel.user(person), caseReference, "note", text, Optional.empty(), false))
         .isPresent();
   }
 
   /** Adds "colleague" to the business unit, with a conflict of interest in a case. */
   public TenantUser conflictedColleague(String caseReference) {
     panel.appoint("colleague", "council", "post", Optional.of("manager"));
-    TenantUser colleague = panel.who("colleague");
+    TenantUser colleague = panel.user("colleague");
     AccessCommand conflict = new AccessCommand.DeclareConflict(colleague.person(), "A relative.");
     done(casework().access().execute(manager(), caseReference, conflict, CommandOptions.now()));
     return colleague;

@@ -80,13 +80,13 @@ class ActionsTest {
     assertEquals(State.ACCEPTED, action(accepted).state());
     assertEquals(
         "40 nurses were trained.",
-        action(accepted).outcome().orElseThrow().text().orElseThrow().words());
+        action(accepted).outcome().orElseThrow().text().orElseThrow().displayText());
   }
 
   @Test
   void stays_when_its_recommendation_is_withdrawn() {
-    long place = agreed.last().place() - 1;
-    CaseScenario without = agreed.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(place));
+    long sequence = agreed.last().sequence() - 1;
+    CaseScenario without = agreed.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(sequence));
     assertEquals(1, without.assessment().plan().actionsFor(Optional.empty()).size());
     assertEquals(List.of(), without.assessment().plan().recommendations());
   }
@@ -179,7 +179,7 @@ class ActionsTest {
     ActionStatus action = action(agreed.by(PeopleFixtures.MANAGER).does(changed));
     assertEquals(Optional.of(PeopleFixtures.OFFICER), action.person());
     assertEquals(day("Thu 30 Apr 2026"), action.by());
-    assertEquals("Run two courses.", action.what().words());
+    assertEquals("Run two courses.", action.description().displayText());
   }
 
   @Test

@@ -84,7 +84,7 @@ class AgencyRepresentativeAccessTest {
 
   private static List<String> accessReasons(CaseScenario story, PersonId person) {
     return Engine.checkAccess(story.caseFile(), story.assessment(), person).accessReasons().stream()
-        .map(AccessDecision.AccessReason::says)
+        .map(AccessDecision.AccessReason::message)
         .toList();
   }
 
@@ -276,7 +276,7 @@ class AgencyRepresentativeAccessTest {
         f.reviews(),
         f.escalationPaths(),
         f.rules(),
-        f.appointmentAsks(),
+        f.appointmentQuestions(),
         f.duties(),
         f.occasions(),
         f.papers(),

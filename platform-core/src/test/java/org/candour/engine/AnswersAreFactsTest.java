@@ -88,12 +88,13 @@ class AnswersAreFactsTest {
   @Test
   void as_corrected_when_the_answer_is_corrected() {
     CaseScenario viewed = begun().by(PeopleFixtures.MANAGER).does(viewed(yes()));
-    long place = viewed.last().place();
+    long sequence = viewed.last().sequence();
 
     CaseScenario corrected =
-        viewed.by(PeopleFixtures.MANAGER).does(CaseScenario.corrects(place, "died", no()));
+        viewed.by(PeopleFixtures.MANAGER).does(CaseScenario.corrects(sequence, "died", no()));
     assertEquals(no(), corrected.assessment().facts().of("died"));
-    CaseScenario withdrawn = viewed.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(place));
+    CaseScenario withdrawn =
+        viewed.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(sequence));
     assertEquals(new Value.NotKnown(), withdrawn.assessment().facts().of("died"));
   }
 

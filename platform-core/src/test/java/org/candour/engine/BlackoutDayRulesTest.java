@@ -83,7 +83,7 @@ class BlackoutDayRulesTest {
             .by(PeopleFixtures.DIRECTOR)
             .does(
                 CaseScenario.corrects(
-                    done.last().place(), "happened", new Value.Moment(on("Tue 3 Mar 2026"))));
+                    done.last().sequence(), "happened", new Value.Moment(on("Tue 3 Mar 2026"))));
     assertTrue(corrected.last().verdict().effective());
     assertEquals(
         List.of(
@@ -96,7 +96,7 @@ class BlackoutDayRulesTest {
             .by(PeopleFixtures.DIRECTOR)
             .does(
                 CaseScenario.corrects(
-                    done.last().place(), "happened", new Value.Moment(on("Thu 5 Mar 2026"))));
+                    done.last().sequence(), "happened", new Value.Moment(on("Thu 5 Mar 2026"))));
     assertEquals(List.of(), allowed.last().verdict().marks());
   }
 
@@ -109,7 +109,7 @@ class BlackoutDayRulesTest {
             .by(PeopleFixtures.DIRECTOR)
             .does(
                 CaseScenario.corrects(
-                    planned.last().place(), "happened", new Value.Moment(on("Mon 2 Mar 2026"))));
+                    planned.last().sequence(), "happened", new Value.Moment(on("Mon 2 Mar 2026"))));
     assertEquals(List.of(), corrected.last().verdict().marks());
   }
 

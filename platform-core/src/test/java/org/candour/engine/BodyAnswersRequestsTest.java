@@ -47,13 +47,14 @@ class BodyAnswersRequestsTest {
                   PeopleFixtures.CLERK, Map.of(AccessRecord.REASON, new Value.Text("A sibling."))));
 
   private static List<String> messages(List<Reason> refused) {
-    return refused.stream().map(Reason::says).toList();
+    return refused.stream().map(Reason::message).toList();
   }
 
   @Test
   void is_not_answered_by_one_of_its_members() {
-    List<String> says = messages(ASKED.by(PeopleFixtures.DIRECTOR).isRefused(GIVEN));
-    assertTrue(says.toString().contains("not enough members have agreed"), says.toString());
+    List<String> sentences = messages(ASKED.by(PeopleFixtures.DIRECTOR).isRefused(GIVEN));
+    assertTrue(
+        sentences.toString().contains("not enough members have agreed"), sentences.toString());
   }
 
   @Test

@@ -83,7 +83,7 @@ class CaseAccessReasonsTest {
 
   private static List<String> accessReasons(CaseScenario story, PersonId person) {
     return accessDecision(story, person).accessReasons().stream()
-        .map(AccessDecision.AccessReason::says)
+        .map(AccessDecision.AccessReason::message)
         .toList();
   }
 
@@ -97,7 +97,7 @@ class CaseAccessReasonsTest {
   }
 
   private static List<String> messages(List<Reason> reasons) {
-    return reasons.stream().map(Reason::says).toList();
+    return reasons.stream().map(Reason::message).toList();
   }
 
   @Nested
@@ -156,7 +156,7 @@ class CaseAccessReasonsTest {
     private static List<String> byOffice(CaseScenario story, PersonId person) {
       return accessDecision(story, person).accessReasons().stream()
           .filter(AccessDecision.AccessReason::office)
-          .map(AccessDecision.AccessReason::says)
+          .map(AccessDecision.AccessReason::message)
           .toList();
     }
 

@@ -41,11 +41,11 @@ class CaseAssessmentTest {
 
   @Test
   void before_anything_was_recorded_there_is_nothing_to_say() {
-    Assessment stands = CaseScenario.blank("Mon 2 Mar 2026 9:00").assessment();
+    Assessment assessment = CaseScenario.blank("Mon 2 Mar 2026 9:00").assessment();
 
-    assertEquals(Optional.empty(), stands.reference());
-    assertEquals(List.of(), stands.reviews());
-    assertEquals(List.of(), stands.open());
+    assertEquals(Optional.empty(), assessment.reference());
+    assertEquals(List.of(), assessment.reviews());
+    assertEquals(List.of(), assessment.open());
   }
 
   @Test
@@ -102,7 +102,7 @@ class CaseAssessmentTest {
       StepStatus notice = story.step("notice");
       assertEquals(MET, notice.state());
       assertEquals(Optional.of(at("Mon 2 Mar 2026 9:00")), notice.met());
-      assertEquals(Optional.of(4L), notice.place());
+      assertEquals(Optional.of(4L), notice.sequence());
       assertEquals(Optional.of("Done"), notice.outcomeLabel());
     }
 
@@ -283,7 +283,7 @@ class CaseAssessmentTest {
               "“Learning exercise” cannot be chosen in this case, because the following"
                   + " does not apply: the child is alive."),
           CaseScenario.messages(decide.options().get(1).refused()));
-      assertEquals("reasons", decide.asks().get(0).field().id());
+      assertEquals("reasons", decide.questions().get(0).field().id());
     }
 
     @Test
@@ -357,7 +357,7 @@ class CaseAssessmentTest {
               .orElseThrow()
               .refused()
               .stream()
-              .noneMatch(r -> r.says().contains("too early")));
+              .noneMatch(r -> r.message().contains("too early")));
     }
 
     @Test

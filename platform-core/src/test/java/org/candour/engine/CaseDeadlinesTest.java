@@ -35,11 +35,11 @@ class CaseDeadlinesTest {
       assertEquals(Optional.of(day("Fri 6 Mar 2026")), due.day());
       assertEquals(StepDeadline.State.OPEN, due.state());
       assertEquals("the Director", due.owesName());
-      assertEquals(2, due.anchorPlace());
+      assertEquals(2, due.anchorSequence());
       assertEquals(
           "6 March 2026: 5 working days after 27 February 2026 (counted as day 0), not counting"
               + " weekends. Counted from: the council became aware.",
-          due.says());
+          due.message());
     }
 
     @Test
@@ -50,7 +50,7 @@ class CaseDeadlinesTest {
       assertEquals(
           "13 March 2026: working day 10, counting 2 March 2026 as day 1, not counting weekends."
               + " Counted from: the referral was received.",
-          due.says());
+          due.message());
     }
 
     @Test
@@ -61,7 +61,7 @@ class CaseDeadlinesTest {
       assertEquals(Optional.empty(), due.day());
       assertEquals(
           "Due 2 working days after the panel decided. The clock starts when that is recorded.",
-          due.says());
+          due.message());
     }
 
     @Test
@@ -144,7 +144,7 @@ class CaseDeadlinesTest {
       CaseScenario story = CaseScenario.referred(CaseScenario.blank("Wed 23 Dec 2026 9:00"), false);
 
       assertTrue(story.due("returns", "NS-H-03").calculation().orElseThrow().provisional());
-      assertTrue(story.due("returns", "NS-H-03").says().contains("so this date may change"));
+      assertTrue(story.due("returns", "NS-H-03").message().contains("so this date may change"));
     }
   }
 
@@ -214,8 +214,9 @@ class CaseDeadlinesTest {
       StepDeadline due = CaseScenario.referred().due("what-next", "NS-H-07");
 
       assertEquals(Optional.of(day("Mon 23 Mar 2026")), due.day());
-      assertTrue(due.says().startsWith("The earliest deadline applies. 23 March 2026: 15 working"));
-      assertTrue(due.says().contains("Also applies: 23 March 2026: 16 working days"));
+      assertTrue(
+          due.message().startsWith("The earliest deadline applies. 23 March 2026: 15 working"));
+      assertTrue(due.message().contains("Also applies: 23 March 2026: 16 working days"));
     }
 
     @Test
@@ -226,7 +227,7 @@ class CaseDeadlinesTest {
               .does(fact("aware", new Value.Moment(on("Wed 25 Feb 2026"))));
 
       assertEquals(Optional.of(day("Thu 19 Mar 2026")), story.due("what-next", "NS-H-07").day());
-      assertEquals(4, story.due("what-next", "NS-H-07").anchorPlace());
+      assertEquals(4, story.due("what-next", "NS-H-07").anchorSequence());
     }
 
     @Test
@@ -239,7 +240,7 @@ class CaseDeadlinesTest {
       StepDeadline due = story.due("what-next", "NS-H-07");
       assertEquals(Optional.of(day("Mon 23 Mar 2026")), due.day());
       assertTrue(
-          due.says()
+          due.message()
               .endsWith(
                   "Due 16 working days after the council became aware. The clock starts when that"
                       + " is recorded."));
@@ -254,8 +255,8 @@ class CaseDeadlinesTest {
 
       assertEquals(day("Thu 5 Mar 2026"), due.opens().orElseThrow().day());
       assertEquals(Optional.of(day("Mon 23 Mar 2026")), due.day());
-      assertTrue(due.says().startsWith("Not before 5 March 2026: 3 working days after"));
-      assertTrue(due.says().endsWith("Counted from: the referral was received."));
+      assertTrue(due.message().startsWith("Not before 5 March 2026: 3 working days after"));
+      assertTrue(due.message().endsWith("Counted from: the referral was received."));
     }
   }
 
@@ -266,7 +267,7 @@ class CaseDeadlinesTest {
       StepDeadline due = CaseScenario.referred().due("commission", "NS-H-10");
 
       assertEquals(Optional.empty(), due.day());
-      assertEquals("The panel sets the day for each review.", due.says());
+      assertEquals("The panel sets the day for each review.", due.message());
     }
 
     @Test
@@ -281,7 +282,7 @@ class CaseDeadlinesTest {
 
       StepDeadline due = story.due("commission", "NS-H-10");
       assertEquals(Optional.of(day("Fri 27 Mar 2026")), due.day());
-      assertEquals("Set for 27 March 2026. The panel sets the day for each review.", due.says());
+      assertEquals("Set for 27 March 2026. The panel sets the day for each review.", due.message());
       assertEquals(StepDeadline.State.OPEN, due.state());
     }
 
@@ -296,7 +297,7 @@ class CaseDeadlinesTest {
       assertEquals(
           StepDeadline.State.OPEN,
           CaseScenario.due(story.about("Mon 6 Jul 2026 9:00"), "publish", "NS-H-12").state());
-      assertTrue(due.says().startsWith("Not before 27 March 2026: 7 working days after"));
+      assertTrue(due.message().startsWith("Not before 27 March 2026: 7 working days after"));
     }
 
     private CaseScenario commissioned() {
@@ -368,6 +369,6 @@ class CaseDeadlinesTest {
     assertEquals(
         "3 March 2026 at 9am: 24 hours after 2 March 2026 at 9am. Counted from: the referral was"
             + " received.",
-        due.says());
+        due.message());
   }
 }

@@ -152,25 +152,25 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
       this.person = person;
     }
 
-    public CaseScenario does(JournalEvent... what) {
-      return accepted(ask(EntryBasis.ACT, now, what));
+    public CaseScenario does(JournalEvent... events) {
+      return accepted(ask(EntryBasis.ACT, now, events));
     }
 
-    public CaseScenario reports(EventTime happened, JournalEvent... what) {
-      return accepted(ask(EntryBasis.REPORT, happened, what));
+    public CaseScenario reports(EventTime happened, JournalEvent... events) {
+      return accepted(ask(EntryBasis.REPORT, happened, events));
     }
 
-    public List<Reason> isRefused(JournalEvent... what) {
-      return refused(ask(EntryBasis.ACT, now, what));
+    public List<Reason> isRefused(JournalEvent... events) {
+      return refused(ask(EntryBasis.ACT, now, events));
     }
 
-    public List<Reason> isRefusedToReport(EventTime happened, JournalEvent... what) {
-      return refused(ask(EntryBasis.REPORT, happened, what));
+    public List<Reason> isRefusedToReport(EventTime happened, JournalEvent... events) {
+      return refused(ask(EntryBasis.REPORT, happened, events));
     }
 
-    public Ruling ask(EntryBasis basis, EventTime happened, JournalEvent... what) {
+    public Ruling ask(EntryBasis basis, EventTime happened, JournalEvent... events) {
       Actor actor = new Actor(person, "as appointed");
-      Proposal proposal = new Proposal(List.of(what), happened, now.instant(), actor, basis, why);
+      Proposal proposal = new Proposal(List.of(events), happened, now.instant(), actor, basis, why);
       return Engine.validate(caseFile, proposal);
     }
   }
@@ -196,7 +196,7 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
   }
 
   public static List<String> messages(List<Reason> reasons) {
-    return reasons.stream().map(Reason::says).toList();
+    return reasons.stream().map(Reason::message).toList();
   }
 
   public Assessment assessment() {
@@ -339,12 +339,12 @@ public record CaseScenario(CaseFile caseFile, AtInstant now, Optional<String> wh
         Map.of(AttachedFile.NAME, new Value.Text("Notes.pdf")));
   }
 
-  public static JournalEvent corrects(long place, String field, Value value) {
-    return new CorrectionEvent.Corrected(place, field, Map.of(field, value));
+  public static JournalEvent corrects(long sequence, String field, Value value) {
+    return new CorrectionEvent.Corrected(sequence, field, Map.of(field, value));
   }
 
-  public static JournalEvent withdraws(long place) {
-    return new CorrectionEvent.Corrected(place, CorrectionEvent.Corrected.WITHDRAWN, Map.of());
+  public static JournalEvent withdraws(long sequence) {
+    return new CorrectionEvent.Corrected(sequence, CorrectionEvent.Corrected.WITHDRAWN, Map.of());
   }
 
   // --- meetings ---

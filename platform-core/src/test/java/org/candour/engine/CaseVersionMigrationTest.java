@@ -81,8 +81,8 @@ class CaseVersionMigrationTest {
 
   @Nested
   class Is_refused {
-    private List<String> refused(CaseScenario caseScenario, GoesByVersion what) {
-      return CaseScenario.messages(caseScenario.by(PeopleFixtures.MANAGER).isRefused(what));
+    private List<String> refused(CaseScenario caseScenario, GoesByVersion event) {
+      return CaseScenario.messages(caseScenario.by(PeopleFixtures.MANAGER).isRefused(event));
     }
 
     @Test
@@ -122,11 +122,11 @@ class CaseVersionMigrationTest {
 
     @Test
     void for_an_older_version() {
-      long place = moved.caseFile().journal().size();
+      long sequence = moved.caseFile().journal().size();
       assertEquals(
           List.of("A move to another policy version cannot be withdrawn."),
           CaseScenario.messages(
-              moved.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(place))));
+              moved.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(sequence))));
     }
   }
 
@@ -135,7 +135,7 @@ class CaseVersionMigrationTest {
     private List<String> against(CaseScenario caseScenario) {
       return new VersionTrial(Northshire.FRAMEWORKS, Northshire.SECOND)
           .runOn(caseScenario.caseFile(), caseScenario.now().instant()).against().stream()
-              .map(r -> r.says() + " " + r.remedy().orElse(""))
+              .map(r -> r.message() + " " + r.remedy().orElse(""))
               .toList();
     }
 
@@ -188,7 +188,7 @@ class CaseVersionMigrationTest {
                   + " version until it ends."),
           new VersionTrial(new FrameworkHistory(List.of(Northshire.FIRST, lacking)), lacking)
               .runOn(story.caseFile(), story.now().instant()).against().stream()
-                  .map(r -> r.says() + " " + r.remedy().orElse(""))
+                  .map(r -> r.message() + " " + r.remedy().orElse(""))
                   .toList());
     }
   }

@@ -151,7 +151,7 @@ class ChairSelectionTest {
               .findings()
               .get(0)
               .reason()
-              .says()
+              .message()
               .contains("No chair is recorded"));
     }
   }
@@ -199,7 +199,7 @@ class ChairSelectionTest {
           "Review Panel: Director of Children's Services (Northshire Council) cannot"
               + " chair. The chair for this case is the Detective Chief Inspector, because the"
               + " child died.",
-          chaired.item("baby").underChair().orElseThrow().says());
+          chaired.item("baby").underChair().orElseThrow().message());
       assertEquals(List.of(PeopleFixtures.DIRECTOR), chaired.item("school").mayChair());
       assertEquals(List.of(PeopleFixtures.INSPECTOR), chaired.item("baby").mayChair());
     }
@@ -252,7 +252,7 @@ class ChairSelectionTest {
 
     @Test
     void that_was_recorded_wrongly_is_withdrawn() {
-      JournalEvent withdrawn = CaseScenario.withdraws(chaired.last().place());
+      JournalEvent withdrawn = CaseScenario.withdraws(chaired.last().sequence());
 
       assertEquals(
           Optional.empty(), chaired.by(PeopleFixtures.MANAGER).records(withdrawn).status().chair());

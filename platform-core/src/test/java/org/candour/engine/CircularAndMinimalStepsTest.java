@@ -52,7 +52,7 @@ class CircularAndMinimalStepsTest {
             StepGuard.none(),
             List.of(PathwayFixtures.within("NS-H-30", PathwayFixtures.elapsed(1), challenge)),
             decides.owner(),
-            decides.asks(),
+            decides.questions(),
             decides.options(),
             decides.escalationPath(),
             false);

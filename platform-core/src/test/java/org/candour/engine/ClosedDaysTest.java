@@ -90,9 +90,9 @@ class ClosedDaysTest {
             + " already a non-working day."
       })
   void is_refused_with_a_message_if_the_dates_are_implausible(
-      String from, String until, String says) {
+      String from, String until, String message) {
     List<Reason> reasons = two.reasons(closed(from, until));
-    assertEquals(List.of(says), reasons.stream().map(Reason::says).toList());
+    assertEquals(List.of(message), reasons.stream().map(Reason::message).toList());
     assertTrue(reasons.get(0).remedy().isPresent(), "what would mend it");
   }
 
@@ -120,7 +120,7 @@ class ClosedDaysTest {
   @Nested
   class That_has_passed {
     private final PeopleJournalScenario asked = two.does(closed("Fri 9 Jan 2026"));
-    private final long place = asked.last().place();
+    private final long sequence = asked.last().sequence();
 
     @Test
     void waits_for_a_second_person() {
@@ -138,48 +138,49 @@ class ClosedDaysTest {
 
     @Test
     void counts_once_they_agree() {
-      PeopleJournalScenario agreed = asked.by(BEN).does(new DaysAnswered(place, true, Map.of()));
+      PeopleJournalScenario agreed = asked.by(BEN).does(new DaysAnswered(sequence, true, Map.of()));
       assertEquals(State.CLOSED, last(agreed).state());
       assertEquals(
           List.of("This change is not awaiting approval."),
-          agreed.refused(new DaysAnswered(place, true, Map.of())));
+          agreed.refused(new DaysAnswered(sequence, true, Map.of())));
     }
 
     @Test
     void is_approved_only_by_another_member_of_the_business_unit() {
       assertEquals(
           List.of("You cannot approve your own change."),
-          asked.by(ANN).refused(new DaysAnswered(place, true, Map.of())));
+          asked.by(ANN).refused(new DaysAnswered(sequence, true, Map.of())));
       assertEquals(
           Reason.Kind.AUTHORITY,
-          asked.by(CAT).reasons(new DaysAnswered(place, true, Map.of())).get(0).kind());
+          asked.by(CAT).reasons(new DaysAnswered(sequence, true, Map.of())).get(0).kind());
     }
 
     @Test
     void never_applies_if_rejected_or_abandoned() {
       assertEquals(
           List.of("Enter a reason for rejecting the change."),
-          asked.by(BEN).refused(new DaysAnswered(place, false, Map.of())));
-      PeopleJournalScenario no = asked.by(BEN).does(new DaysAnswered(place, false, WHY));
+          asked.by(BEN).refused(new DaysAnswered(sequence, false, Map.of())));
+      PeopleJournalScenario no = asked.by(BEN).does(new DaysAnswered(sequence, false, WHY));
       assertEquals(State.OPEN, last(no).state());
       no.by(ANN).does(closed("Fri 9 Jan 2026"));
       assertEquals(
-          State.OPEN, last(asked.by(ANN).does(new DaysAnswered(place, false, Map.of()))).state());
+          State.OPEN,
+          last(asked.by(ANN).does(new DaysAnswered(sequence, false, Map.of()))).state());
     }
   }
 
   @Nested
   class That_is_withdrawn {
     private final PeopleJournalScenario closed = two.does(closed("Fri 30 Jan 2026"));
-    private final long place = closed.last().place();
+    private final long sequence = closed.last().sequence();
 
     @Test
     void is_open_again_and_can_be_closed_again() {
-      PeopleJournalScenario open = closed.does(new DaysOpened(place, false, WHY));
+      PeopleJournalScenario open = closed.does(new DaysOpened(sequence, false, WHY));
       assertEquals(State.OPEN, last(open).state());
       assertEquals(
           List.of("These are already working days again."),
-          open.refused(new DaysOpened(place, false, WHY)));
+          open.refused(new DaysOpened(sequence, false, WHY)));
       assertEquals(State.CLOSED, last(open.does(closed("Fri 30 Jan 2026"))).state());
     }
 
@@ -187,7 +188,7 @@ class ClosedDaysTest {
     void needs_a_reason() {
       assertEquals(
           List.of("Enter why these should be working days again."),
-          closed.refused(new DaysOpened(place, false, Map.of())));
+          closed.refused(new DaysOpened(sequence, false, Map.of())));
       assertEquals(
           List.of("That closure could not be found."),
           closed.refused(new DaysOpened(1, false, WHY)));
@@ -195,10 +196,10 @@ class ClosedDaysTest {
 
     @Test
     void needs_a_second_person_if_something_would_no_longer_be_overdue() {
-      PeopleJournalScenario asked = closed.does(new DaysOpened(place, true, WHY));
+      PeopleJournalScenario asked = closed.does(new DaysOpened(sequence, true, WHY));
       assertEquals(State.TO_OPEN, last(asked).state());
       assertTrue(last(asked).counts(), "until somebody has agreed");
-      long asks = asked.last().place();
+      long asks = asked.last().sequence();
       assertEquals(
           State.OPEN, last(asked.by(BEN).does(new DaysAnswered(asks, true, Map.of()))).state());
       assertEquals(
@@ -208,7 +209,7 @@ class ClosedDaysTest {
     @Test
     void needs_a_second_person_once_it_has_passed() {
       PeopleJournalScenario asked =
-          closed.on("Mon 2 Feb 2026 9:00").does(new DaysOpened(place, false, WHY));
+          closed.on("Mon 2 Feb 2026 9:00").does(new DaysOpened(sequence, false, WHY));
       assertEquals(State.TO_OPEN, last(asked).state());
     }
   }

@@ -61,7 +61,7 @@ class CorrectionTest {
               .does(corrects(FACTS, "aware", moment("Wed 25 Feb 2026")));
 
       assertEquals(Optional.of(day("Wed 4 Mar 2026")), corrected.due("notice", "NS-H-01").day());
-      assertEquals(FACTS, corrected.due("notice", "NS-H-01").anchorPlace());
+      assertEquals(FACTS, corrected.due("notice", "NS-H-01").anchorSequence());
     }
 
     @Test
@@ -325,7 +325,7 @@ class CorrectionTest {
           List.of(),
           breach
               .by(PeopleFixtures.MANAGER)
-              .does(withdraws(breach.last().place()))
+              .does(withdraws(breach.last().sequence()))
               .assessment()
               .findings());
     }
@@ -390,7 +390,7 @@ class CorrectionTest {
   @Nested
   class After_a_decision {
     private final CaseScenario decided = CaseScenario.referred().decided("exercise");
-    private final long place = decided.last().place();
+    private final long sequence = decided.last().sequence();
     private final CaseScenario corrected =
         decided
             .on("Thu 12 Mar 2026 9:00")
@@ -407,12 +407,12 @@ class CorrectionTest {
     void it_says_that_it_would_not_have_been_valid_and_why() {
       Assessment.Attention finding = corrected.assessment().findings().get(0);
 
-      assertEquals(place, finding.place());
+      assertEquals(sequence, finding.sequence());
       assertEquals(
           "This decision remains in effect, but it would not have been valid on the"
               + " information now recorded. “Learning exercise” cannot be chosen in this case,"
               + " because the following does not apply: the child is alive.",
-          finding.reason().says());
+          finding.reason().message());
       assertEquals("NS-I-03", finding.reason().rule().orElseThrow().id().value());
     }
 
@@ -451,7 +451,7 @@ class CorrectionTest {
               .does(corrects(FACTS, "died", yes()));
 
       assertEquals(1, other.assessment().findings().size());
-      assertTrue(other.assessment().findings().get(0).reason().says().contains("cannot chair"));
+      assertTrue(other.assessment().findings().get(0).reason().message().contains("cannot chair"));
     }
 
     @Test
@@ -474,14 +474,14 @@ class CorrectionTest {
               .does(settles("exercise"));
 
       assertEquals(
-          settled.last().place(),
+          settled.last().sequence(),
           settled
               .by(PeopleFixtures.MANAGER)
               .does(corrects(FACTS, "died", yes()))
               .assessment()
               .findings()
               .get(0)
-              .place());
+              .sequence());
     }
   }
 
@@ -504,10 +504,11 @@ class CorrectionTest {
               .by(PeopleFixtures.MANAGER)
               .does(attendance(without(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.NURSE))));
 
-      List<String> says =
-          corrected.assessment().findings().stream().map(f -> f.reason().says()).toList();
+      List<String> sentences =
+          corrected.assessment().findings().stream().map(f -> f.reason().message()).toList();
       assertTrue(
-          says.get(0)
+          sentences
+              .get(0)
               .startsWith(
                   "This decision remains in effect, but it would not have been valid on"
                       + " the information now recorded. Review Panel: Not quorate: 2 of 3"));
@@ -561,7 +562,7 @@ class CorrectionTest {
       assertTrue(
           corrected.assessment().findings().stream()
               .map(Assessment.Attention::reason)
-              .map(Reason::says)
+              .map(Reason::message)
               .noneMatch(s -> s.contains(PeopleFixtures.INSPECTOR.value())));
     }
   }
@@ -574,7 +575,7 @@ class CorrectionTest {
             .by(PeopleFixtures.SCRUTINEER)
             .does(answers("scrutiny", "agree"));
     CaseScenario withdrawn =
-        agreed.by(PeopleFixtures.MANAGER).does(withdraws(agreed.last().place() - 1));
+        agreed.by(PeopleFixtures.MANAGER).does(withdraws(agreed.last().sequence() - 1));
 
     assertEquals(StepStatus.State.OPEN, withdrawn.step("what-next").state());
     assertEquals(StepStatus.State.WAITS, withdrawn.step("scrutiny").state());

@@ -71,7 +71,7 @@ class DeadlineOrderConflictTest {
   private static List<String> closing(String day, CaseScenario story) {
     WorkingCalendar then = closed(day);
     return Engine.movedDates(story.caseFile(), then, story.now().instant()).outOfOrder().stream()
-        .map(DeadlineOrderConflict::says)
+        .map(DeadlineOrderConflict::message)
         .toList();
   }
 

@@ -124,7 +124,7 @@ class DeclarationBeforePapersTest {
 
     private static JournalEvent referral(VisibleCase visible) {
       return visible.journal().stream()
-          .map(JournalEntry::what)
+          .map(JournalEntry::event)
           .filter(ReviewEvent.ReviewOpened.class::isInstance)
           .findFirst()
           .orElseThrow();
@@ -147,11 +147,11 @@ class DeclarationBeforePapersTest {
       JournalEvent clerk = last(seen(attached, PeopleFixtures.CLERK));
       assertEquals(Optional.of(AttachedFile.withheld()), clerk.attachedFile());
       assertEquals(Map.of(), clerk.answers());
-      assertEquals(attached.last().what(), last(seen(attached, PeopleFixtures.NURSE)));
+      assertEquals(attached.last().event(), last(seen(attached, PeopleFixtures.NURSE)));
     }
 
     private static JournalEvent last(VisibleCase visible) {
-      return visible.journal().get(visible.journal().size() - 1).what();
+      return visible.journal().get(visible.journal().size() - 1).event();
     }
 
     @Test
@@ -186,7 +186,7 @@ class DeclarationBeforePapersTest {
       assertEquals(
           "“Referral form” can only be read by the Review Panel. The form is for the panel"
               + " only.",
-          reason.says());
+          reason.message());
     }
 
     @Test
@@ -217,12 +217,12 @@ class DeclarationBeforePapersTest {
                   paperStatus.paper(),
                   story.assessment().knownAt())
               .stream()
-              .map(PaperSource::cameTo)
+              .map(PaperSource::outcome)
               .toList());
       assertEquals(
           List.of(Optional.empty(), Optional.of("return"), Optional.empty()),
           seen(story, PeopleFixtures.OFFICER).journal().stream()
-              .map(JournalEntry::what)
+              .map(JournalEntry::event)
               .filter(ProgressEvent.StepDone.class::isInstance)
               .map(ProgressEvent.StepDone.class::cast)
               .filter(done -> done.agency().isPresent())
@@ -238,9 +238,9 @@ class DeclarationBeforePapersTest {
           caseFile.journal().stream()
               .map(
                   e ->
-                      e.what() instanceof ReviewEvent.ReviewOpened
+                      e.event() instanceof ReviewEvent.ReviewOpened
                           ? new JournalEntry(
-                              e.subject(), e.place(), e.metadata(), e.what(), verdict)
+                              e.subject(), e.sequence(), e.metadata(), e.event(), verdict)
                           : e)
               .toList();
       return new CaseFile(
@@ -264,7 +264,7 @@ class DeclarationBeforePapersTest {
       assertEquals(1, assessment.findings().size());
       VisibleCase clerk = Engine.visibleTo(caseFile, assessment, PeopleFixtures.CLERK);
       assertThat(clerk.journal())
-          .noneMatch(entry -> entry.what() instanceof ReviewEvent.ReviewOpened);
+          .noneMatch(entry -> entry.event() instanceof ReviewEvent.ReviewOpened);
       assertEquals(List.of(), clerk.assessment().findings());
       for (PersonId person : List.of(PeopleFixtures.MANAGER, PeopleFixtures.OFFICER)) {
         VisibleCase visible = Engine.visibleTo(caseFile, assessment, person);
@@ -286,7 +286,7 @@ class DeclarationBeforePapersTest {
                   EntryFlag.Kind.LATE, Optional.of("NS-H-01"), "Completed after the due date."));
       List<EntryFlag> seen =
           Engine.visibleTo(caseFile, story.assessment(), PeopleFixtures.CLERK).journal().stream()
-              .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
+              .filter(e -> e.event() instanceof ReviewEvent.ReviewOpened)
               .flatMap(e -> e.verdict().marks().stream())
               .toList();
       assertEquals(
@@ -335,14 +335,14 @@ class DeclarationBeforePapersTest {
               .does(
                   CaseScenario.corrects(
                       story.caseFile().journal().stream()
-                          .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
+                          .filter(e -> e.event() instanceof ReviewEvent.ReviewOpened)
                           .findFirst()
                           .orElseThrow()
-                          .place(),
+                          .sequence(),
                       "summary",
                       new org.candour.domain.criteria.Value.Text("A fall in the garden.")));
       List<JournalEntry> journal = seen(corrected, PeopleFixtures.CLERK).journal();
-      assertEquals(Map.of(), journal.get(journal.size() - 1).what().answers());
+      assertEquals(Map.of(), journal.get(journal.size() - 1).event().answers());
     }
   }
 }

@@ -65,7 +65,7 @@ class DisagreementTest {
               .by(PeopleFixtures.MANAGER)
               .isRefused(decides("review", all.voting(all.votes().subList(0, 2))));
 
-      assertTrue(refused.get(0).says().startsWith("Not agreed yet: 2 for, 0 against."));
+      assertTrue(refused.get(0).message().startsWith("Not agreed yet: 2 for, 0 against."));
       assertEquals(Optional.of("Record a vote for every voting member."), refused.get(0).remedy());
     }
 
@@ -230,7 +230,7 @@ class DisagreementTest {
               .by(PeopleFixtures.CHIEF)
               .isRefused(bare)
               .stream()
-              .filter(r -> !r.says().contains("too early"))
+              .filter(r -> !r.message().contains("too early"))
               .filter(r -> r.kind() == Reason.Kind.RULE)
               .count());
     }

@@ -21,12 +21,12 @@ public record DutyBuilder(Step.Obligation step) {
             step.guard(),
             List.of(limits),
             step.owner(),
-            step.asks(),
+            step.questions(),
             step.answers(),
             step.tells()));
   }
 
-  DutyBuilder asking(PathwayQuestion... asks) {
+  DutyBuilder asking(PathwayQuestion... questions) {
     return new DutyBuilder(
         ObligationFixture.of(
             step.id(),
@@ -35,7 +35,7 @@ public record DutyBuilder(Step.Obligation step) {
             step.guard(),
             step.limits(),
             step.owner(),
-            List.of(asks),
+            List.of(questions),
             step.answers(),
             step.tells()));
   }
@@ -50,7 +50,7 @@ public record DutyBuilder(Step.Obligation step) {
         step.guard(),
         step.limits(),
         step.owner(),
-        step.asks(),
+        step.questions(),
         step.answers(),
         List.of(whom));
   }
@@ -65,7 +65,7 @@ public record DutyBuilder(Step.Obligation step) {
         step.guard(),
         step.limits(),
         step.owner(),
-        step.asks(),
+        step.questions(),
         step.answers(),
         step.tells(),
         step.byReferral(),
@@ -90,7 +90,7 @@ public record DutyBuilder(Step.Obligation step) {
             step.guard(),
             step.limits(),
             step.owner(),
-            step.asks(),
+            step.questions(),
             options,
             step.tells()));
   }
@@ -105,7 +105,7 @@ public record DutyBuilder(Step.Obligation step) {
             step.guard(),
             step.limits(),
             step.owner(),
-            step.asks(),
+            step.questions(),
             step.answers(),
             step.tells(),
             step.byReferral(),

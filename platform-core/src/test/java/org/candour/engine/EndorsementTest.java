@@ -66,13 +66,13 @@ class EndorsementTest {
 
     @Test
     void is_corrected_only_by_who_made_it() {
-      long place = challenged.caseFile().journal().size();
+      long sequence = challenged.caseFile().journal().size();
       assertEquals(
           List.of("Only the person who made this statement can correct it."),
           CaseScenario.messages(
-              challenged.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(place))));
+              challenged.by(PeopleFixtures.MANAGER).isRefused(CaseScenario.withdraws(sequence))));
       CaseScenario withdrawn =
-          challenged.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.withdraws(place));
+          challenged.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.withdraws(sequence));
       assertEquals(StepStatus.State.OPEN, withdrawn.step("scrutiny").state());
     }
 
@@ -82,7 +82,7 @@ class EndorsementTest {
       assertEquals(
           List.of("“What happens next” comes first, and it was sent back for reconsideration."),
           challenged.step("commission").waitsFor().stream()
-              .map(Reason::says)
+              .map(Reason::message)
               .filter(s -> s.startsWith("“What"))
               .toList());
     }

@@ -133,9 +133,9 @@ class EntryBasisTest {
 
         assertEquals(
             "You cannot enter an earlier time for something you are doing now. You entered "
-                + past.words()
+                + past.displayText()
                 + ".",
-            refused.says());
+            refused.message());
         assertEquals(Reason.Kind.INTEGRITY, refused.kind());
         assertTrue(refused.remedy().orElseThrow().contains("as a past event"));
       }
@@ -235,11 +235,11 @@ class EntryBasisTest {
       void needs_attention() {
         Assessment.Attention finding = breach.assessment().findings().get(0);
 
-        assertEquals(breach.last().place(), finding.place());
+        assertEquals(breach.last().sequence(), finding.sequence());
         assertTrue(
             finding
                 .reason()
-                .says()
+                .message()
                 .startsWith("Recorded, but not valid: Review Panel: Not quorate"));
         assertEquals(
             Optional.of(
@@ -250,12 +250,12 @@ class EntryBasisTest {
 
       @Test
       void is_adopted_by_a_later_decision_that_keeps_the_rule() {
-        long place = breach.last().place();
+        long sequence = breach.last().sequence();
         CaseScenario adopted =
             breach
                 .on("Thu 12 Mar 2026 10:00")
                 .by(PeopleFixtures.MANAGER)
-                .does(decides("review", Optional.of(fullPanel()), Optional.of(place)));
+                .does(decides("review", Optional.of(fullPanel()), Optional.of(sequence)));
 
         assertEquals(StepStatus.State.MET, adopted.step("what-next").state());
         assertEquals(List.of(), adopted.assessment().findings());
@@ -263,19 +263,20 @@ class EntryBasisTest {
 
       @Test
       void is_not_adopted_by_another_decision_than_the_one_reported() {
-        long place = breach.last().place();
+        long sequence = breach.last().sequence();
 
         assertEquals(
             List.of("That entry is not an earlier, invalid report of the same decision."),
             CaseScenario.messages(
                 breach
                     .by(PeopleFixtures.MANAGER)
-                    .isRefused(decides("nothing", Optional.of(fullPanel()), Optional.of(place)))));
+                    .isRefused(
+                        decides("nothing", Optional.of(fullPanel()), Optional.of(sequence)))));
       }
 
       @Test
       void is_not_adopted_by_a_meeting_that_breaks_the_rule_again() {
-        long place = breach.last().place();
+        long sequence = breach.last().sequence();
 
         assertEquals(
             1,
@@ -285,7 +286,7 @@ class EntryBasisTest {
                     decides(
                         "review",
                         Optional.of(panel(PeopleFixtures.DIRECTOR, PeopleFixtures.INSPECTOR)),
-                        Optional.of(place)))
+                        Optional.of(sequence)))
                 .size());
       }
 
@@ -441,7 +442,7 @@ class EntryBasisTest {
           CaseScenario.referred()
               .by(PeopleFixtures.MANAGER)
               .does(fact("kind", new Value.NotKnown()));
-      assertEquals("Not known", story.assessment().facts().of("kind").words());
+      assertEquals("Not known", story.assessment().facts().of("kind").displayText());
     }
   }
 
@@ -454,7 +455,7 @@ class EntryBasisTest {
       assertEquals(1, story.last().metadata().framework());
       assertEquals(3, story.last().metadata().calendar());
       assertEquals(Answer.YES, story.last().verdict().criteria().get("NS-E-02").answer());
-      assertEquals(9, story.last().place());
+      assertEquals(9, story.last().sequence());
     }
 
     @Test

@@ -59,7 +59,7 @@ class EntryFlagPrivacyTest {
             "Completed after the due date. The date is not shown because it is calculated"
                 + " from personal information."),
         late.flagged(EntryFlag.Kind.LATE));
-    assertTrue(late.due("family", "NS-H-09").says().contains("17 March 2026"));
+    assertTrue(late.due("family", "NS-H-09").message().contains("17 March 2026"));
   }
 
   @Test

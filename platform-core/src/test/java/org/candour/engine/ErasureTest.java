@@ -37,14 +37,14 @@ class ErasureTest {
         caseFile.journal().stream()
             .map(
                 e -> {
-                  Map<String, Value> answers = new HashMap<>(e.what().answers());
+                  Map<String, Value> answers = new HashMap<>(e.event().answers());
                   answers.computeIfPresent(
                       "abuse", (id, v) -> new Value.Personal("v1", "00ff", content));
                   return new JournalEntry(
                       e.subject(),
-                      e.place(),
+                      e.sequence(),
                       e.metadata(),
-                      e.what().withAnswers(answers),
+                      e.event().withAnswers(answers),
                       e.verdict());
                 })
             .toList();
@@ -62,7 +62,7 @@ class ErasureTest {
             Optional.empty());
     Ruling ruling = Engine.validate(caseFile(content), proposal);
     return ruling instanceof Ruling.Refused no
-        ? no.reasons().stream().map(Reason::says).collect(Collectors.joining("\n"))
+        ? no.reasons().stream().map(Reason::message).collect(Collectors.joining("\n"))
         : "";
   }
 
@@ -70,8 +70,8 @@ class ErasureTest {
     return refused(PeopleFixtures.MANAGER, EntryBasis.ACT, new Value.YesNo(true), event);
   }
 
-  private static ValuesErased erasure(long place, String field, String value) {
-    return new ValuesErased(List.of(new Erasure(place, field, value)), REASON);
+  private static ValuesErased erasure(long sequence, String field, String value) {
+    return new ValuesErased(List.of(new Erasure(sequence, field, value)), REASON);
   }
 
   @Test
@@ -149,6 +149,6 @@ class ErasureTest {
             Optional.empty());
     Ruling.Refused refused = (Ruling.Refused) Engine.validate(caseFile, erases);
     assertEquals(
-        "An erasure is permanent and cannot be withdrawn.", refused.reasons().get(0).says());
+        "An erasure is permanent and cannot be withdrawn.", refused.reasons().get(0).message());
   }
 }

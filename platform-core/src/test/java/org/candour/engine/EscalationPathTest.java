@@ -94,7 +94,7 @@ class EscalationPathTest {
       assertEquals("the Director", due.owesName());
       assertEquals(StepDeadline.State.OPEN, due.state());
       assertTrue(
-          due.says()
+          due.message()
               .contains("Counted from the date the disagreement was escalated to the Director."));
     }
 
@@ -201,7 +201,8 @@ class EscalationPathTest {
 
     @Test
     void back_down_when_that_entry_is_withdrawn() {
-      CaseScenario back = second.by(PeopleFixtures.MANAGER).does(withdraws(second.last().place()));
+      CaseScenario back =
+          second.by(PeopleFixtures.MANAGER).does(withdraws(second.last().sequence()));
 
       assertTrue(back.by(PeopleFixtures.DIRECTOR).does(settles("review")).last().effective());
     }
@@ -259,7 +260,7 @@ class EscalationPathTest {
           first.on("Wed 18 Mar 2026 16:00").by(PeopleFixtures.NURSE).isRefused(escalates(2));
 
       assertTrue(
-          refused.get(0).says().startsWith("the Director still has time to settle"),
+          refused.get(0).message().startsWith("the Director still has time to settle"),
           () -> CaseScenario.messages(refused).toString());
       assertEquals(Optional.of(Northshire.DISPUTE), refused.get(0).rule());
     }

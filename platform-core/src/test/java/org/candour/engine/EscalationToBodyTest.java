@@ -123,7 +123,7 @@ class EscalationToBodyTest {
 
       assertEquals(State.MET, settled.step("what-next").state());
       assertEquals(Optional.of("review"), settled.step("what-next").outcome());
-      assertEquals(quorate(), settled.last().what().basedOnSitting());
+      assertEquals(quorate(), settled.last().event().basedOnSitting());
       assertTrue(
           settled.flagged(EntryFlag.Kind.NOTE).stream().anyMatch(s -> s.startsWith("Quorate")));
       assertEquals(List.of(), settled.assessment().findings());
@@ -166,7 +166,8 @@ class EscalationToBodyTest {
           up.by(PeopleFixtures.MANAGER).isRefused(settles("review", withoutThePolice()));
 
       assertEquals(List.of("NS-C-02"), rules(refused));
-      assertTrue(refused.get(0).says().startsWith("Board: Not quorate"), refused.get(0).says());
+      assertTrue(
+          refused.get(0).message().startsWith("Board: Not quorate"), refused.get(0).message());
     }
 
     @Test
@@ -286,13 +287,14 @@ class EscalationToBodyTest {
       assertEquals(State.MET, reported.step("what-next").state());
       assertTrue(
           reported.flagged(EntryFlag.Kind.NOTE).stream()
-              .anyMatch(says -> says.startsWith("Reported by the business unit, with no record")));
+              .anyMatch(
+                  message -> message.startsWith("Reported by the business unit, with no record")));
     }
 
     @Test
     void is_adopted_by_a_quorate_meeting() {
       CaseScenario reported = inquorate();
-      JournalEvent adopting = adopting(reported.last().place());
+      JournalEvent adopting = adopting(reported.last().sequence());
       CaseScenario adopted = reported.by(PeopleFixtures.MANAGER).does(adopting);
 
       assertEquals(State.MET, adopted.step("what-next").state());
@@ -308,14 +310,14 @@ class EscalationToBodyTest {
           .reports(at("Wed 11 Mar 2026 16:00"), settles("review", withoutThePolice()));
     }
 
-    private static JournalEvent adopting(long place) {
+    private static JournalEvent adopting(long sequence) {
       return new DecisionEvent.DisagreementSettled(
           "r1",
           "what-next",
           "review",
           Map.of("reasons", new Value.Text("It was serious.")),
           quorate(),
-          Optional.of(place));
+          Optional.of(sequence));
     }
   }
 
@@ -375,7 +377,7 @@ class EscalationToBodyTest {
     void by_a_quorate_meeting_whatever_the_vote() {
       CaseScenario higher = up.by(PeopleFixtures.MANAGER).does(escalates(2, quorate()));
 
-      assertEquals(quorate(), higher.last().what().basedOnSitting());
+      assertEquals(quorate(), higher.last().event().basedOnSitting());
       assertTrue(
           higher
               .by(PeopleFixtures.MANAGER)
@@ -465,8 +467,9 @@ class EscalationToBodyTest {
     void needs_to_be_reconsidered() {
       Assessment.Attention finding = corrected.assessment().findings().get(0);
 
-      assertEquals(settled.last().place(), finding.place());
-      assertTrue(finding.reason().says().contains("Board: Not quorate"), finding.reason().says());
+      assertEquals(settled.last().sequence(), finding.sequence());
+      assertTrue(
+          finding.reason().message().contains("Board: Not quorate"), finding.reason().message());
       assertEquals(State.MET, corrected.step("what-next").state());
     }
 
@@ -498,7 +501,7 @@ class EscalationToBodyTest {
     org.candour.domain.journal.JournalEntry last = older.remove(older.size() - 1);
     older.add(
         new org.candour.domain.journal.JournalEntry(
-            last.subject(), last.place(), last.metadata(), settles("review"), last.verdict()));
+            last.subject(), last.sequence(), last.metadata(), settles("review"), last.verdict()));
     CaseFile caseFile =
         new CaseFile(
             before.caseFile().subject(),

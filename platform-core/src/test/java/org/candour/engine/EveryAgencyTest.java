@@ -58,8 +58,8 @@ class EveryAgencyTest {
         .collect(Collectors.toSet());
   }
 
-  private static CaseScenario answers(CaseScenario story, PersonId who, String agency) {
-    return story.by(who).does(CaseScenario.answersDefaultQuestion(agency));
+  private static CaseScenario answers(CaseScenario story, PersonId person, String agency) {
+    return story.by(person).does(CaseScenario.answersDefaultQuestion(agency));
   }
 
   @Test
@@ -111,7 +111,7 @@ class EveryAgencyTest {
         asked.by(PeopleFixtures.HEAD).isRefused(CaseScenario.answersDefaultQuestion("schools"));
     assertEquals(
         "Northshire Schools has not been asked for a return in this review.",
-        refused.get(0).says());
+        refused.get(0).message());
     assertEquals(
         Optional.of("Only every statutory agency can send this return."), refused.get(0).remedy());
   }

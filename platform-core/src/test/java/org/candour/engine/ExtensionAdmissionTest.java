@@ -39,7 +39,7 @@ class ExtensionAdmissionTest {
       assertEquals(Optional.of(day("Fri 20 Mar 2026")), due.day());
       assertEquals(Optional.of(day("Fri 13 Mar 2026")), due.extendedFrom());
       assertTrue(
-          due.says()
+          due.message()
               .startsWith(
                   "Extended to 20 March 2026. Original deadline: 13 March 2026: working day 10"));
     }

@@ -78,7 +78,7 @@ class FamilyRulesTest {
   @Test
   void an_entry_cannot_be_corrected_because_the_new_value_might_not_be_erasable() {
     JournalEvent correction =
-        CaseScenario.corrects(WITH_MOTHER.last().place(), "ethnicity", new Value.Choice("arab"));
+        CaseScenario.corrects(WITH_MOTHER.last().sequence(), "ethnicity", new Value.Choice("arab"));
 
     assertThat(WITH_MOTHER.by(MANAGER).isRefused(correction)).isNotEmpty();
   }
@@ -98,7 +98,7 @@ class FamilyRulesTest {
     assertThat(asked.family().relatives()).hasSize(1);
     assertThat(asked.family().relatives().get(0).details())
         .containsOnlyKeys("name", "relationship", "born");
-    assertThat(asked.journal()).noneMatch(entry -> entry.what() instanceof FamilyEvent);
+    assertThat(asked.journal()).noneMatch(entry -> entry.event() instanceof FamilyEvent);
   }
 
   private static JournalEvent changed(String member, String details) {

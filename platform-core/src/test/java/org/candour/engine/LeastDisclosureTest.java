@@ -145,7 +145,7 @@ class LeastDisclosureTest {
 
     @Test
     void sees_neither_corrections_to_another_return_nor_its_files() {
-      long police = returned.last().place() - 1;
+      long police = returned.last().sequence() - 1;
       CaseScenario amended =
           returned
               .by(OFFICER)
@@ -164,7 +164,7 @@ class LeastDisclosureTest {
       assertThat(review(notified, CLERK).step("what-next").flatMap(StepStatus::outcome))
           .contains("review");
       assertThat(view(notified, CLERK).journal())
-          .noneMatch(entry -> entry.what() instanceof DecisionMade);
+          .noneMatch(entry -> entry.event() instanceof DecisionMade);
     }
 
     @Test

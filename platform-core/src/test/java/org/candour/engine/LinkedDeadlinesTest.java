@@ -116,7 +116,7 @@ class LinkedDeadlinesTest {
       assertTrue(
           given
               .due("answer", "NS-H-52")
-              .says()
+              .message()
               .startsWith(
                   "Moved to 27 March 2026, because “What follows” was extended. Original"
                       + " deadline: 20 March 2026"));
@@ -186,7 +186,7 @@ class LinkedDeadlinesTest {
           form.guard(),
           form.limits(),
           form.owner(),
-          form.asks(),
+          form.questions(),
           form.answers(),
           form.tells(),
           true,

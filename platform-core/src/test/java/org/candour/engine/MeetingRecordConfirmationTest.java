@@ -29,19 +29,19 @@ class MeetingRecordConfirmationTest {
   private final CaseScenario ready = CaseScenario.referred().returned().on("Wed 11 Mar 2026 14:00");
   private final CaseScenario byANurse =
       ready.by(PeopleFixtures.NURSE).does(decides("review", fullPanel()));
-  private final long place = byANurse.last().place();
+  private final long sequence = byANurse.last().sequence();
 
   private JournalEvent says(Answer answer) {
-    return new RecordAnswered(place, answer, Map.of());
+    return new RecordAnswered(sequence, answer, Map.of());
   }
 
   private boolean asked(CaseScenario story) {
     return Engine.unconfirmedAttendances(story.caseFile().journal()).stream()
-        .anyMatch(unconfirmedAttendance -> unconfirmedAttendance.place() == place);
+        .anyMatch(unconfirmedAttendance -> unconfirmedAttendance.sequence() == sequence);
   }
 
   private static List<String> findings(CaseScenario story) {
-    return story.assessment().findings().stream().map(f -> f.reason().says()).toList();
+    return story.assessment().findings().stream().map(f -> f.reason().message()).toList();
   }
 
   @Nested
@@ -59,12 +59,12 @@ class MeetingRecordConfirmationTest {
 
     @Test
     void counts_from_the_day_of_the_meeting_once_it_is_confirmed() {
-      for (var who : List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.MANAGER)) {
+      for (var person : List.of(PeopleFixtures.DIRECTOR, PeopleFixtures.MANAGER)) {
         CaseScenario confirmed =
-            byANurse.on("Fri 13 Mar 2026 9:00").by(who).does(says(Answer.CONFIRMED));
+            byANurse.on("Fri 13 Mar 2026 9:00").by(person).does(says(Answer.CONFIRMED));
 
         assertEquals(State.MET, confirmed.step("what-next").state());
-        assertEquals(Optional.of(place), confirmed.step("what-next").place());
+        assertEquals(Optional.of(sequence), confirmed.step("what-next").sequence());
         assertEquals(
             TestDates.day("Wed 11 Mar 2026"),
             confirmed.step("what-next").met().orElseThrow().day());
@@ -115,7 +115,7 @@ class MeetingRecordConfirmationTest {
       CaseScenario again =
           confirmed
               .by(PeopleFixtures.MANAGER)
-              .does(CaseScenario.withdraws(confirmed.last().place()));
+              .does(CaseScenario.withdraws(confirmed.last().sequence()));
 
       assertEquals(State.OPEN, again.step("what-next").state());
       again.by(PeopleFixtures.DIRECTOR).does(says(Answer.CONFIRMED));
@@ -148,7 +148,8 @@ class MeetingRecordConfirmationTest {
       List<Reason> refused = corrected.by(PeopleFixtures.MANAGER).isRefused(says(Answer.CONFIRMED));
 
       assertTrue(
-          refused.get(0).says().contains("Not quorate"), () -> CaseScenario.messages(refused) + "");
+          refused.get(0).message().contains("Not quorate"),
+          () -> CaseScenario.messages(refused) + "");
     }
 
     @Test
@@ -196,7 +197,7 @@ class MeetingRecordConfirmationTest {
                   .by(PeopleFixtures.INSPECTOR)
                   .does(says(Answer.NOT_THERE))
                   .by(PeopleFixtures.MANAGER)
-                  .isRefused(CaseScenario.withdraws(place + 1))));
+                  .isRefused(CaseScenario.withdraws(sequence + 1))));
     }
   }
 }

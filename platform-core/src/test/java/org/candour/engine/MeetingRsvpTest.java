@@ -40,7 +40,7 @@ class MeetingRsvpTest {
 
   private static List<PersonId> awaitingReply(MeetingScenario sessions) {
     return expected(sessions).stream()
-        .filter(invitee -> invitee.said().isEmpty())
+        .filter(invitee -> invitee.reply().isEmpty())
         .map(Invitee::person)
         .toList();
   }

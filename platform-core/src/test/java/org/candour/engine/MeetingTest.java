@@ -108,7 +108,7 @@ class MeetingTest {
               .with(PeopleFixtures.DIRECTOR);
 
       assertEquals(NOT_SET, forum.item("baby").quorum().state());
-      assertEquals("Quorum is not set in the policy.", forum.item("baby").quorum().says());
+      assertEquals("Quorum is not set in the policy.", forum.item("baby").quorum().message());
       assertEquals("The chair is not set in the policy.", forum.item("baby").chair());
     }
 
@@ -128,7 +128,7 @@ class MeetingTest {
         assertEquals(NOT_QUORATE, nobody.item("baby").quorum().state());
         assertEquals(
             "No members are recorded as present. Quorum is not set in the policy.",
-            nobody.item("baby").quorum().says());
+            nobody.item("baby").quorum().message());
         assertEquals(List.of(), nobody.item("baby").quorum().needs());
       }
     }
@@ -399,8 +399,8 @@ class MeetingTest {
 
     @Test
     void that_was_wrong_is_withdrawn() {
-      long place = full.last().place();
-      JournalEvent withdrawn = new CorrectionEvent.Corrected(place, "withdrawn", Map.of());
+      long sequence = full.last().sequence();
+      JournalEvent withdrawn = new CorrectionEvent.Corrected(sequence, "withdrawn", Map.of());
       MeetingScenario corrected = full.by(PeopleFixtures.MANAGER).records(withdrawn);
 
       assertEquals(NOT_QUORATE, corrected.item("school").quorum().state());

@@ -44,7 +44,7 @@ class MemberAgreementTest {
         Optional.of(TestDates.day("Fri 27 Mar 2026")), all.due("commission", "NS-H-10").day());
     assertTrue(
         all.flagged(EntryFlag.Kind.NOTE).stream()
-            .anyMatch(says -> says.startsWith("Agreed individually, without a meeting")));
+            .anyMatch(message -> message.startsWith("Agreed individually, without a meeting")));
   }
 
   @Test
@@ -90,14 +90,15 @@ class MemberAgreementTest {
     assertTrue(reported.last().effective());
     assertTrue(
         reported.flagged(EntryFlag.Kind.NOTE).stream()
-            .anyMatch(says -> says.startsWith("Reported by the business unit, with no record")));
+            .anyMatch(
+                message -> message.startsWith("Reported by the business unit, with no record")));
   }
 
   @Test
   void must_be_given_again_when_the_reasons_for_a_decision_change() {
     CaseScenario agreed =
         decided.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "agree"));
-    long decision = agreed.step("what-next").place().orElseThrow();
+    long decision = agreed.step("what-next").sequence().orElseThrow();
     CaseScenario changed =
         agreed
             .by(PeopleFixtures.MANAGER)
@@ -109,7 +110,7 @@ class MemberAgreementTest {
         List.of(
             "“Scrutineer's answer” was recorded before a change to the information behind"
                 + " “What happens next”."),
-        changed.assessment().findings().stream().map(f -> f.reason().says()).toList());
+        changed.assessment().findings().stream().map(f -> f.reason().message()).toList());
     CaseScenario again =
         changed.by(PeopleFixtures.SCRUTINEER).does(CaseScenario.answers("scrutiny", "challenge"));
     assertEquals(List.of(), again.assessment().findings());

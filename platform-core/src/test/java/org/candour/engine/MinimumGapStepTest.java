@@ -66,7 +66,7 @@ class MinimumGapStepTest {
       assertEquals(
           "Due 7 working days before the planned date of “Publish the report”. The clock starts"
               + " when that is recorded.",
-          due.says());
+          due.message());
     }
   }
 
@@ -84,7 +84,7 @@ class MinimumGapStepTest {
           "1 April 2026: 7 working days before 14 April 2026, not counting weekends, 3 April 2026"
               + " (Good Friday) and 6 April 2026 (Easter Monday). Counted from: the planned date of"
               + " “Publish the report”.",
-          due.says());
+          due.message());
     }
 
     @Test

@@ -96,7 +96,7 @@ class NoRemainingWorkTest {
     @Test
     void goes_on_when_something_is_open_again() {
       CaseScenario again =
-          both.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(both.last().place()));
+          both.by(PeopleFixtures.MANAGER).does(CaseScenario.withdraws(both.last().sequence()));
       assertEquals(Optional.empty(), ended(again));
       assertEquals(StepStatus.State.OPEN, again.step("news").state());
       assertEquals(Optional.empty(), both.assessment().reviews().get(0).closed());
@@ -188,7 +188,8 @@ class NoRemainingWorkTest {
     void is_for_the_business_unit_to_look_at() {
       assertEquals(List.of(), reported.assessment().reviews());
       assertEquals(
-          List.of(3L), reported.assessment().toLookAt().stream().map(WorkListItem::place).toList());
+          List.of(3L),
+          reported.assessment().toLookAt().stream().map(WorkListItem::sequence).toList());
       assertEquals(true, reported.assessment().toLookAt().get(0).referral());
     }
 

@@ -209,10 +209,10 @@ class PartnershipAppointmentsTest {
     @Test
     void by_withdrawing_its_end() {
       PeopleJournalScenario ending = two().by(BEN).does(ends("m1", "Fri 30 Jan 2026"));
-      long place = ending.last().place();
-      assertEquals(List.of(NO), ending.by(ANN).refused(withdrawn(place)));
+      long sequence = ending.last().sequence();
+      assertEquals(List.of(NO), ending.by(ANN).refused(withdrawn(sequence)));
       assertTrue(
-          ending.by(BEN).does(withdrawn(place)).hasRole(ANN, MANAGER, "Sun 1 Mar 2026 9:00"));
+          ending.by(BEN).does(withdrawn(sequence)).hasRole(ANN, MANAGER, "Sun 1 Mar 2026 9:00"));
     }
   }
 
@@ -264,7 +264,7 @@ class PartnershipAppointmentsTest {
     void before_the_beginning_is_a_withdrawal() {
       Reason reason = seated().reasons(ends("l1", "Sun 4 Jan 2026")).get(0);
       assertEquals(
-          "It starts on 5 January 2026, so it cannot end on 4 January 2026.", reason.says());
+          "It starts on 5 January 2026, so it cannot end on 4 January 2026.", reason.message());
       assertEquals(
           Optional.of("If the appointment was made by mistake, withdraw it."), reason.remedy());
     }
@@ -291,19 +291,19 @@ class PartnershipAppointmentsTest {
     @Test
     void of_an_appointment_means_that_it_was_never_held() {
       PeopleJournalScenario made = begun().does(lay("l1", BEN, "Mon 5 Jan 2026"));
-      PeopleJournalScenario undone = made.does(withdrawn(made.last().place()));
+      PeopleJournalScenario undone = made.does(withdrawn(made.last().sequence()));
       assertFalse(undone.hasRole(BEN, NominatedGroupFixture.LAY, "Mon 5 Jan 2026 9:00"));
       undone.does(lay("l2", CAT, "Mon 5 Jan 2026"));
       assertEquals(
           List.of("That entry has already been withdrawn."),
-          undone.refused(withdrawn(made.last().place())));
+          undone.refused(withdrawn(made.last().sequence())));
     }
 
     @Test
     void of_an_end_is_validated_like_an_appointment() {
       PeopleJournalScenario ended =
           begun().does(lay("l1", BEN, "Mon 5 Jan 2026")).does(ends("l1", "Fri 30 Jan 2026"));
-      long end = ended.last().place();
+      long end = ended.last().sequence();
       PeopleJournalScenario followed = ended.does(lay("l2", CAT, "Sat 31 Jan 2026"));
       assertEquals(
           List.of("The place “Lay member” on Members' Group is full: its only place is taken."),

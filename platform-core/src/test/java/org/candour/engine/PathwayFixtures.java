@@ -242,7 +242,7 @@ public final class PathwayFixtures {
 
   static TimeLimit within(String id, Limit limit, DeadlineAnchor anchor) {
     return new TimeLimit(
-        rule(id, "Within " + limit.words() + "."),
+        rule(id, "Within " + limit.displayText() + "."),
         new TimeLimitShape.Within(limit, anchor),
         false,
         Optional.empty());

@@ -74,7 +74,7 @@ record PeopleJournalScenario(
     return new PeopleJournalScenario(peopleFile, now, by, EntryBasis.REPORT, TestDates.on(when));
   }
 
-  PeopleJournalScenario by(PersonId who) {
+  PeopleJournalScenario by(PersonId person) {
     PeopleFile kept =
         new PeopleFile(
             peopleFile.subject(),
@@ -82,18 +82,18 @@ record PeopleJournalScenario(
             peopleFile.frameworks(),
             peopleFile.calendar(),
             false);
-    return new PeopleJournalScenario(kept, now, who, EntryBasis.ACT, now);
+    return new PeopleJournalScenario(kept, now, person, EntryBasis.ACT, now);
   }
 
-  Ruling tries(JournalEvent... what) {
+  Ruling tries(JournalEvent... events) {
     return Engine.validate(
         peopleFile,
         new Proposal(
-            List.of(what), happened, now.instant(), new Actor(by, "x"), basis, Optional.empty()));
+            List.of(events), happened, now.instant(), new Actor(by, "x"), basis, Optional.empty()));
   }
 
-  PeopleJournalScenario does(JournalEvent... what) {
-    Ruling ruling = tries(what);
+  PeopleJournalScenario does(JournalEvent... events) {
+    Ruling ruling = tries(events);
     List<JournalEntry> all = new ArrayList<>(peopleFile.journal());
     all.addAll(assertInstanceOf(Ruling.Admitted.class, ruling, ruling::toString).entries());
     PeopleFile longer =
@@ -106,12 +106,12 @@ record PeopleJournalScenario(
     return new PeopleJournalScenario(longer, now, by, EntryBasis.ACT, now);
   }
 
-  List<Reason> reasons(JournalEvent... what) {
-    return assertInstanceOf(Ruling.Refused.class, tries(what)).reasons();
+  List<Reason> reasons(JournalEvent... events) {
+    return assertInstanceOf(Ruling.Refused.class, tries(events)).reasons();
   }
 
-  List<String> refused(JournalEvent... what) {
-    return reasons(what).stream().map(Reason::says).toList();
+  List<String> refused(JournalEvent... events) {
+    return reasons(events).stream().map(Reason::message).toList();
   }
 
   JournalEntry last() {
@@ -122,27 +122,28 @@ record PeopleJournalScenario(
     return Engine.roster(peopleFile.journal(), Instant.MAX);
   }
 
-  boolean hasRole(PersonId who, Holding what, String when) {
+  boolean hasRole(PersonId person, Holding holding, String when) {
     Instant moment = at(when).instant();
-    return roster().appointments().at(moment).heldBy(who, at(when).day()).stream()
-        .anyMatch(a -> a.holding().equals(what));
+    return roster().appointments().at(moment).heldBy(person, at(when).day()).stream()
+        .anyMatch(a -> a.holding().equals(holding));
   }
 
-  static JournalEvent named(PersonId who) {
+  static JournalEvent named(PersonId person) {
     return new PersonNamed(
-        who,
-        Map.of(PersonNamed.NAME, new Value.Text(who.value().toUpperCase(java.util.Locale.ROOT))));
+        person,
+        Map.of(
+            PersonNamed.NAME, new Value.Text(person.value().toUpperCase(java.util.Locale.ROOT))));
   }
 
-  static Appointed post(String id, PersonId who, String agency, String post) {
-    return appointed(id, who, agency, new HoldsPost(post), "Mon 5 Jan 2026", Map.of());
+  static Appointed post(String id, PersonId person, String agency, String post) {
+    return appointed(id, person, agency, new HoldsPost(post), "Mon 5 Jan 2026", Map.of());
   }
 
   /** Appoints the lay member, with a declaration of no interest. */
-  static Appointed lay(String id, PersonId who, String from) {
+  static Appointed lay(String id, PersonId person, String from) {
     return appointed(
         id,
-        who,
+        person,
         "council",
         NominatedGroupFixture.LAY,
         from,
@@ -151,12 +152,12 @@ record PeopleJournalScenario(
 
   static Appointed appointed(
       String id,
-      PersonId who,
+      PersonId person,
       String agency,
-      Holding what,
+      Holding holding,
       String from,
       Map<String, Value> declared) {
-    return new Appointed(id, who, agency, what, day(from), Optional.empty(), declared);
+    return new Appointed(id, person, agency, holding, day(from), Optional.empty(), declared);
   }
 
   static AppointmentEnded ends(String id, String last) {
@@ -167,9 +168,9 @@ record PeopleJournalScenario(
     return new AppointmentEnded(id, now.day(), true, AppointmentEnded.Because.LEFT, Map.of());
   }
 
-  static JournalEvent withdrawn(long place) {
+  static JournalEvent withdrawn(long sequence) {
     return new Corrected(
-        place,
+        sequence,
         Corrected.WITHDRAWN,
         Map.of(Corrected.WITHDRAWN, new Value.YesNo(true), "reason", new Value.Text("A mistake.")));
   }

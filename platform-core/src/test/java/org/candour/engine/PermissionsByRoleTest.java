@@ -244,15 +244,15 @@ class PermissionsByRoleTest {
 
     @Test
     void comes_from_an_agency_of_the_partnership() {
-      List<String> says =
+      List<String> sentences =
           CaseScenario.messages(
               blank
                   .by(PeopleFixtures.STRANGER)
                   .isRefused(new ReviewEvent.CaseOpened("NS-1"), opened("rapid", "police")));
 
-      assertTrue(says.contains("You do not have a role in this partnership."));
+      assertTrue(sentences.contains("You do not have a role in this partnership."));
       assertTrue(
-          says.contains(
+          sentences.contains(
               "A referral for “Rapid review” must come from an agency in this partnership."));
     }
 

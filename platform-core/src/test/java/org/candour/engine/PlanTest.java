@@ -58,7 +58,7 @@ class PlanTest {
     assertTrue(
         refused
             .get(1)
-            .says()
+            .message()
             .startsWith(
                 "24 March 2026 is after the due date for “What happens next”. The earliest"
                     + " deadline applies. 23 March 2026: 15 working days"));
@@ -120,7 +120,7 @@ class PlanTest {
             StepGuard.none(),
             List.of(limit),
             decides.owner(),
-            decides.asks(),
+            decides.questions(),
             decides.options(),
             decides.escalationPath(),
             false);

@@ -71,8 +71,8 @@ public class RecurringDutyCompletionTest {
         .toList();
   }
 
-  private static JournalEvent withdrawn(long place) {
-    return new CorrectionEvent.Corrected(place, CorrectionEvent.Corrected.WITHDRAWN, Map.of());
+  private static JournalEvent withdrawn(long sequence) {
+    return new CorrectionEvent.Corrected(sequence, CorrectionEvent.Corrected.WITHDRAWN, Map.of());
   }
 
   @Nested

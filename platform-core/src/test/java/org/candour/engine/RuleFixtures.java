@@ -19,13 +19,13 @@ import org.candour.domain.rule.RuleId;
 public final class RuleFixtures {
   private RuleFixtures() {}
 
-  public static Rule rule(String id, String says) {
-    return rule(id, says, Enforcement.REFUSE);
+  public static Rule rule(String id, String message) {
+    return rule(id, message, Enforcement.REFUSE);
   }
 
-  static Rule rule(String id, String says, Enforcement level) {
+  static Rule rule(String id, String message, Enforcement level) {
     Citation place = new Citation("Northshire handbook", "page 1");
-    return new Rule(new RuleId(id), says, level, place, Optional.empty());
+    return new Rule(new RuleId(id), message, level, place, Optional.empty());
   }
 
   static Criterion yes(String fact, String label) {

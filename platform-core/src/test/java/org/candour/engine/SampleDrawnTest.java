@@ -53,7 +53,7 @@ class SampleDrawnTest {
   @ValueSource(ints = {1, 6, 7, 8, 300})
   void is_drawn_by_the_scrutineer_for_any_population_size(int population) {
     PeopleJournalScenario drawn = scrutinised.by(BEN).does(sample("48213377", 7, population));
-    assertEquals(Math.min(7, population), ((SampleDrawn) drawn.last().what()).drawn().size());
+    assertEquals(Math.min(7, population), ((SampleDrawn) drawn.last().event()).drawn().size());
     assertTrue(drawn.last().effective());
   }
 
@@ -68,7 +68,7 @@ class SampleDrawnTest {
     List<Reason> reasons = scrutinised.by(ANN).reasons(sample("1", 5, 9));
     assertEquals(
         List.of("Only the scrutineer can choose an audit sample."),
-        reasons.stream().map(Reason::says).toList());
+        reasons.stream().map(Reason::message).toList());
     assertEquals(Reason.Kind.AUTHORITY, reasons.get(0).kind());
   }
 
@@ -98,7 +98,7 @@ class SampleDrawnTest {
   @ValueSource(ints = {0, -1, 51})
   void has_one_to_fifty_cases(int size) {
     List<Reason> reasons = scrutinised.by(BEN).reasons(sample("1", size, 99));
-    assertEquals("The sample size must be between 1 and 50 cases.", reasons.get(0).says());
+    assertEquals("The sample size must be between 1 and 50 cases.", reasons.get(0).message());
     assertEquals(Optional.of("size"), reasons.get(0).field());
   }
 
@@ -134,17 +134,17 @@ class SampleDrawnTest {
   void has_the_cases_that_its_seed_draws_and_no_others() {
     List<String> two = new SampleDraw("1", 2).of(List.of("A", "B"));
     scrutinised.by(BEN).does(of(two));
-    List<String> wrong = List.of("These cases do not match the seed.");
-    assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of(two.get(1), two.get(0)))));
-    assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of("A"))));
-    assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of("A", "A"))));
-    assertEquals(wrong, scrutinised.by(BEN).refused(of(List.of("A", "B", "C"))));
+    List<String> errors = List.of("These cases do not match the seed.");
+    assertEquals(errors, scrutinised.by(BEN).refused(of(List.of(two.get(1), two.get(0)))));
+    assertEquals(errors, scrutinised.by(BEN).refused(of(List.of("A"))));
+    assertEquals(errors, scrutinised.by(BEN).refused(of(List.of("A", "A"))));
+    assertEquals(errors, scrutinised.by(BEN).refused(of(List.of("A", "B", "C"))));
   }
 
   @Test
   void cannot_be_withdrawn() {
     PeopleJournalScenario drawn = scrutinised.by(BEN).does(sample("1", 5, 9));
     assertEquals(
-        1, drawn.by(ANN).refused(PeopleJournalScenario.withdrawn(drawn.last().place())).size());
+        1, drawn.by(ANN).refused(PeopleJournalScenario.withdrawn(drawn.last().sequence())).size());
   }
 }

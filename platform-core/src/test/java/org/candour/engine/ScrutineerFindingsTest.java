@@ -31,7 +31,7 @@ class ScrutineerFindingsTest {
   void is_recorded_in_a_matter_in_which_the_scrutineer_has_a_step() {
     CaseScenario audit = matterOwnedBy(new Owner.HolderOf("scrutineer", "the scrutineer"));
 
-    assertThat(audit.by(SCRUTINEER).does(FINDING).last().what()).isEqualTo(FINDING);
+    assertThat(audit.by(SCRUTINEER).does(FINDING).last().event()).isEqualTo(FINDING);
   }
 
   @Test

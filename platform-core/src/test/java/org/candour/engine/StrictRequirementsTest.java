@@ -47,9 +47,9 @@ class StrictRequirementsTest {
         "read the whole case");
   }
 
-  private void assertStrict(JournalEvent event, String words) {
+  private void assertStrict(JournalEvent event, String text) {
     assertThat(((Ruling.Refused) ruling(event, Strictness.FULL)).reasons().toString())
-        .contains(words);
+        .contains(text);
     JournalEntry accepted = ((Ruling.Admitted) ruling(event, Strictness.PARTIAL)).entries().get(0);
     assertThat(accepted.effective()).isTrue();
     assertThat(accepted.verdict().marks()).extracting(EntryFlag::kind).contains(EntryFlag.Kind.GAP);

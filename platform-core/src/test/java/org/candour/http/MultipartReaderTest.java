@@ -60,8 +60,8 @@ class MultipartReaderTest {
   private static InputStream slowly(byte[] body, int length, Random random) {
     return new ByteArrayInputStream(body, 0, length) {
       @Override
-      public synchronized int read(byte[] into, int at, int most) {
-        return super.read(into, at, Math.min(most, 1 + random.nextInt(300)));
+      public synchronized int read(byte[] into, int at, int maximum) {
+        return super.read(into, at, Math.min(maximum, 1 + random.nextInt(300)));
       }
     };
   }

@@ -31,8 +31,8 @@ class PublicUrlTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"http://localhost:8080", "http://127.0.0.1:1", "http://[::1]:8080/"})
-  void may_use_http_on_localhost_only(String words) {
-    PublicUrl address = of(words);
+  void may_use_http_on_localhost_only(String text) {
+    PublicUrl address = of(text);
     assertFalse(address.isHttps());
     assertEquals("candour", address.cookieName("candour"));
     assertFalse(address.cookieAttributes("Lax").contains("Secure"));
@@ -52,8 +52,8 @@ class PublicUrlTest {
         "ftp://candour.example.org",
         "javascript:alert(1)"
       })
-  void is_rejected_if_it_uses_http_has_extra_parts_or_is_malformed(String words) {
-    String message = assertThrows(IllegalArgumentException.class, () -> of(words)).getMessage();
+  void is_rejected_if_it_uses_http_has_extra_parts_or_is_malformed(String text) {
+    String message = assertThrows(IllegalArgumentException.class, () -> of(text)).getMessage();
     assertTrue(message.contains(PublicUrl.SETTING), message);
   }
 
@@ -64,7 +64,7 @@ class PublicUrlTest {
     assertEquals(Optional.empty(), none.resolve("/"));
   }
 
-  private static PublicUrl of(String words) {
-    return PublicUrl.of(Optional.of(words));
+  private static PublicUrl of(String text) {
+    return PublicUrl.of(Optional.of(text));
   }
 }

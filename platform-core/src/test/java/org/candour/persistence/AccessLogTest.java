@@ -91,7 +91,7 @@ class AccessLogTest {
               subject);
     }
     AccessLogRow old = page(db, subject, 1).get(0);
-    assertEquals(ReadKind.CASE, old.what());
+    assertEquals(ReadKind.CASE, old.kind());
     assertEquals("", old.capacity());
   }
 }

@@ -42,7 +42,7 @@ public final class AuditTrailFixture {
   public static final Instant BEGAN = TestStore.NOW;
 
   private final TestStore db;
-  public final PartnershipId p;
+  public final PartnershipId partnership;
   public final TreeHeadDirectory folder;
   public SigningKey key = SigningKey.generate();
   private Instant now = BEGAN;
@@ -51,7 +51,7 @@ public final class AuditTrailFixture {
 
   private AuditTrailFixture(TestStore db) {
     this.db = db;
-    this.p = new PartnershipId("ledger-" + db.here().value());
+    this.partnership = new PartnershipId("ledger-" + db.here().value());
     this.folder = new TreeHeadDirectory(externalHeadsDirectory());
   }
 
@@ -78,14 +78,16 @@ public final class AuditTrailFixture {
   }
 
   private void open() {
-    ByteString text = ByteString.utf8("name: " + p);
+    ByteString text = ByteString.utf8("name: " + partnership);
     db.run(
         tx -> {
-          tx.partnerships().open(p, "Ledger", BEGAN);
+          tx.partnerships().open(partnership, "Ledger", BEGAN);
           tx.partnerships()
               .publish(
-                  p, new StoredFramework(1, LocalDate.of(2026, 1, 1), text, text.sha256(), BEGAN));
-          tx.partnerships().saveCalendar(p, new StoredCalendar(1, BEGAN, ByteString.utf8("")));
+                  partnership,
+                  new StoredFramework(1, LocalDate.of(2026, 1, 1), text, text.sha256(), BEGAN));
+          tx.partnerships()
+              .saveCalendar(partnership, new StoredCalendar(1, BEGAN, ByteString.utf8("")));
         });
   }
 
@@ -100,22 +102,22 @@ public final class AuditTrailFixture {
   /** Advances the clock by five minutes and signs a tree head. */
   public TreeHeadSigner.SigningResult signHead() {
     later(Duration.ofMinutes(5));
-    return signing().signIfChanged(p);
+    return signing().signIfChanged(partnership);
   }
 
   public String openCase() {
     String id = TestStore.id();
     db.run(
         tx -> {
-          String reference = "L-2026-%04d".formatted(tx.cases().nextReference(p, 2026));
+          String reference = "L-2026-%04d".formatted(tx.cases().nextReference(partnership, 2026));
           tx.journals()
               .append(
-                  p,
+                  partnership,
                   entry(id, "{\"kind\":\"case-opened\",\"reference\":\"" + reference + "\"}"),
                   List.of());
           tx.cases()
               .open(
-                  p,
+                  partnership,
                   CaseRowFixture.of(
                       id,
                       reference,
@@ -148,7 +150,9 @@ public final class AuditTrailFixture {
         tx ->
             tx.journals()
                 .append(
-                    p, entry, List.of(StoredValue.of(value, id, entry.place(), salt, content))));
+                    partnership,
+                    entry,
+                    List.of(StoredValue.of(value, id, entry.sequence(), salt, content))));
     return value;
   }
 
@@ -160,25 +164,26 @@ public final class AuditTrailFixture {
         tx ->
             tx.journals()
                 .append(
-                    p,
+                    partnership,
                     RefusalEntry.next(
-                        p,
-                        tx.journals().newest(p, RefusalEntry.SUBJECT, 1, 0).stream().findFirst(),
-                        tx.partnerships().newest(p).orElseThrow(),
+                        partnership,
+                        tx.journals().newest(partnership, RefusalEntry.SUBJECT, 1, 0).stream()
+                            .findFirst(),
+                        tx.partnerships().newest(partnership).orElseThrow(),
                         refusal,
                         now),
                     List.of()));
   }
 
   public StoredEntry entry(String id, String what) {
-    long place = places.merge(id, 1L, Long::sum);
+    long sequence = places.merge(id, 1L, Long::sum);
     ByteString previous = heads.getOrDefault(id, ByteString.of(HashChain.start()));
-    StoredEntry entry = entry(id, place, previous, what);
+    StoredEntry entry = entry(id, sequence, previous, what);
     heads.put(id, entry.hash());
     return entry;
   }
 
-  public StoredEntry entry(String id, long place, ByteString previous, String what) {
+  public StoredEntry entry(String id, long sequence, ByteString previous, String what) {
     ByteString content =
         ByteString.utf8(
             "{\"stamp\":{\"happened\":\""
@@ -192,7 +197,7 @@ public final class AuditTrailFixture {
     return new StoredEntry(
         id,
         "case",
-        place,
+        sequence,
         kind,
         1,
         now,
@@ -203,11 +208,13 @@ public final class AuditTrailFixture {
         1,
         content,
         previous,
-        ByteString.of(HashChain.next(previous.array(), p.value(), id, place, 1, content.array())));
+        ByteString.of(
+            HashChain.next(
+                previous.array(), partnership.value(), id, sequence, 1, content.array())));
   }
 
   public List<StoredEntry> entries(String id) {
-    return db.get(tx -> tx.journals().of(p, id));
+    return db.get(tx -> tx.journals().of(partnership, id));
   }
 
   /** Returns the cases, oldest first. */
@@ -218,7 +225,7 @@ public final class AuditTrailFixture {
                 sql.query(
                     "select id from review_case where partnership = ? order by id",
                     row -> row.getString(1),
-                    List.of(p.value())));
+                    List.of(partnership.value())));
   }
 
   public String first() {
@@ -233,7 +240,7 @@ public final class AuditTrailFixture {
   public VerificationReport check(TreeHeadDirectory heads) {
     try (Connection runtime = db.server().asRuntimeUser()) {
       runtime.setAutoCommit(false);
-      return AuditTrailCheckCommand.check(new Sql(runtime), p, heads);
+      return AuditTrailCheckCommand.check(new Sql(runtime), partnership, heads);
     } catch (SQLException e) {
       throw new SqlFailureException(e);
     }
@@ -253,7 +260,7 @@ public final class AuditTrailFixture {
       }
       try {
         for (String statementText : statements) {
-          statement.execute(statementText.replace(":p", "partnership = '" + p + "'"));
+          statement.execute(statementText.replace(":p", "partnership = '" + partnership + "'"));
         }
       } finally {
         for (String trigger : triggers.values()) {

@@ -88,8 +88,8 @@ class AuditTrailTamperingTest {
 
   @Nested
   class By_an_administrator_bypassing_triggers_is_detected {
-    private static String at(String id, long place) {
-      return " where :p and subject = '" + id + "' and place = " + place;
+    private static String at(String id, long sequence) {
+      return " where :p and subject = '" + id + "' and place = " + sequence;
     }
 
     @Test
@@ -180,7 +180,7 @@ class AuditTrailTamperingTest {
           "update personal_value set place = place + 1 where :p and subject = '"
               + id
               + "' order by place desc");
-      db.run(tx -> tx.journals().append(ledger.p, put, List.of()));
+      db.run(tx -> tx.journals().append(ledger.partnership, put, List.of()));
       assertDetects(
           ledger,
           IntegrityViolation.Kind.MOVED,
@@ -234,9 +234,9 @@ class AuditTrailTamperingTest {
     void when_a_personal_value_is_erased_outside_the_service(TestStore db) throws SQLException {
       AuditTrailFixture ledger = AuditTrailFixture.on(db);
       String id = ledger.first();
-      String value = db.get(tx -> tx.journals().values(ledger.p, id)).get(1).id();
+      String value = db.get(tx -> tx.journals().values(ledger.partnership, id)).get(1).id();
       // the runtime user has this grant, because the service performs erasures
-      db.run(tx -> tx.journals().erase(ledger.p, id, value, AuditTrailFixture.BEGAN));
+      db.run(tx -> tx.journals().erase(ledger.partnership, id, value, AuditTrailFixture.BEGAN));
       assertDetects(
           ledger,
           IntegrityViolation.Kind.ERASED_UNRECORDED,
@@ -252,7 +252,7 @@ class AuditTrailTamperingTest {
       ledger.tamper(
           "delete from personal_value" + at(id, 4), "delete from journal_entry" + at(id, 4));
       StoredEntry other = ledger.entry(id, 4, before, "{\"kind\":\"facts-recorded\"}");
-      db.run(tx -> tx.journals().append(ledger.p, other, List.of()));
+      db.run(tx -> tx.journals().append(ledger.partnership, other, List.of()));
       assertDetects(
           ledger,
           IntegrityViolation.Kind.REWRITTEN,

@@ -30,7 +30,7 @@ class ConcurrentVerificationTest {
             db.server().database(),
             DatabaseServer.RUNTIME,
             DatabaseServer.RUNTIME_PASSWORD,
-            ledger.p + "," + ledger.p,
+            ledger.partnership + "," + ledger.partnership,
             ledger.folder,
             signsAtEachLine);
     assertEquals(Verify.HOLDS, found, () -> output.toString(UTF_8));

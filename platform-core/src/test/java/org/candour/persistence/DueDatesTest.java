@@ -120,10 +120,12 @@ class DueDatesTest {
         rows.stream().filter(row -> !row.responsibleParty().equals("clerk")).toList();
 
     for (int skip : new int[] {0, 7}) {
-      for (int most : new int[] {40, 60, 61}) {
+      for (int maximum : new int[] {40, 60, 61}) {
         assertEquals(
-            theirs.stream().skip(skip).limit(most).toList(),
-            db.get(tx -> tx.dueDates().next(db.here(), TestStore.ALL, filter, skip, most)).stream()
+            theirs.stream().skip(skip).limit(maximum).toList(),
+            db
+                .get(tx -> tx.dueDates().next(db.here(), TestStore.ALL, filter, skip, maximum))
+                .stream()
                 .map(DueItem::row)
                 .toList());
       }

@@ -157,11 +157,11 @@ class ProgressRepositoryTest {
     store(db, db.openCase(db.here()), List.of(REVIEW), tasks);
     AccessScope both = TestStore.ALL.owing(Set.of("post:manager", "agency:police"));
 
-    for (int most : new int[] {2, 3, 4}) {
-      List<OpenTaskItem> found = ask(db, progress -> progress.approvals(db.here(), both, most));
+    for (int maximum : new int[] {2, 3, 4}) {
+      List<OpenTaskItem> found = ask(db, progress -> progress.approvals(db.here(), both, maximum));
       assertThat(found)
           .extracting(OpenTaskItem::row)
-          .isEqualTo(tasks.subList(0, Math.min(most, 3)));
+          .isEqualTo(tasks.subList(0, Math.min(maximum, 3)));
     }
   }
 

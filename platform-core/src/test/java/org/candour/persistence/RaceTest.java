@@ -46,8 +46,8 @@ class RaceTest {
   }
 
   /** Appends in a separate transaction on another connection. */
-  private static void append(TestStore db, String subject, long place) {
-    db.run(tx -> tx.journals().append(db.here(), TestStore.entry(subject, place), List.of()));
+  private static void append(TestStore db, String subject, long sequence) {
+    db.run(tx -> tx.journals().append(db.here(), TestStore.entry(subject, sequence), List.of()));
   }
 
   @Test
@@ -72,11 +72,11 @@ class RaceTest {
   void twelve_concurrent_appends_all_succeed_without_a_gap(TestStore db) throws Exception {
     String subject = TestStore.id();
     concurrently(12, () -> retryUntilCommitted(() -> db.run(tx -> appendNext(tx, db, subject))));
-    List<Long> places =
+    List<Long> sequences =
         db.get(tx -> tx.journals().of(db.here(), subject)).stream()
-            .map(StoredEntry::place)
+            .map(StoredEntry::sequence)
             .toList();
-    assertEquals(LongStream.rangeClosed(1, 12).boxed().toList(), places);
+    assertEquals(LongStream.rangeClosed(1, 12).boxed().toList(), sequences);
     assertEquals(12, db.get(tx -> tx.journals().values(db.here(), subject)).size());
   }
 

@@ -17,8 +17,8 @@ class SharedRateLimitTest {
 
   /** Takes a token in a separate transaction, as each node does. */
   private static Optional<Duration> tryAcquire(
-      TestStore db, String who, int capacity, Duration refillInterval) {
-    ByteString bucket = ByteString.utf8(who + db.here()).sha256();
+      TestStore db, String person, int capacity, Duration refillInterval) {
+    ByteString bucket = ByteString.utf8(person + db.here()).sha256();
     return db.get(
         tx -> tx.repository(RateLimitRepository.class).take(bucket, capacity, refillInterval));
   }

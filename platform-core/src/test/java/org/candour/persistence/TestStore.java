@@ -104,11 +104,11 @@ public record TestStore(
     return ByteString.of("0123456789abcdef0123456789abcdef".getBytes(StandardCharsets.US_ASCII));
   }
 
-  public static StoredEntry entry(String subject, long place) {
+  public static StoredEntry entry(String subject, long sequence) {
     return new StoredEntry(
         subject,
         "case",
-        place,
+        sequence,
         "referral",
         1,
         NOW,
@@ -117,14 +117,14 @@ public record TestStore(
         SAM,
         1,
         1,
-        ByteString.utf8("{\"place\":" + place + "}"),
+        ByteString.utf8("{\"place\":" + sequence + "}"),
         sha(),
         sha());
   }
 
-  public static StoredValue value(String subject, long place, String text) {
+  public static StoredValue value(String subject, long sequence, String text) {
     return StoredValue.of(
-        id(), subject, place, ByteString.utf8("0123456789abcdef"), ByteString.utf8(text));
+        id(), subject, sequence, ByteString.utf8("0123456789abcdef"), ByteString.utf8(text));
   }
 
   public static CaseRow caseRow(String id, String reference) {

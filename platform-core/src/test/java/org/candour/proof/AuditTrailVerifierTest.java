@@ -73,7 +73,7 @@ class AuditTrailVerifierTest {
     void bytes_that_were_changed() {
       AuditEntryRow row = rows().get(1);
       String bent = row.content().orElseThrow().utf8().replace("\"mo\"", "\"me\"");
-      rows().set(1, with(row, row.place(), ByteString.utf8(bent)));
+      rows().set(1, with(row, row.sequence(), ByteString.utf8(bent)));
       assertDetects(
           IntegrityViolation.Kind.CHANGED, "Case NS-2026-0001, entry 2: its content was changed.");
     }
@@ -88,7 +88,7 @@ class AuditTrailVerifierTest {
               1,
               new AuditEntryRow(
                   row.subject(),
-                  row.place(),
+                  row.sequence(),
                   row.format(),
                   row.previous(),
                   row.hash(),
@@ -146,7 +146,7 @@ class AuditTrailVerifierTest {
       rows().add(2, put);
       rows().set(3, with(rows().get(3), 4));
       rows().set(4, with(rows().get(4), 5));
-      values().replaceAll(v -> v.place() < 3 ? v : InMemoryAuditTrail.at(v, v.place() + 1));
+      values().replaceAll(v -> v.sequence() < 3 ? v : InMemoryAuditTrail.at(v, v.sequence() + 1));
       assertDetects(
           IntegrityViolation.Kind.MOVED,
           "Case NS-2026-0001, entry 4: this entry was written as entry 3: an entry"
@@ -184,14 +184,14 @@ class AuditTrailVerifierTest {
           "The journal of case-2: it is gone; 3 entries of it were signed.");
     }
 
-    private AuditEntryRow with(AuditEntryRow row, long place) {
-      return with(row, place, row.content().orElseThrow());
+    private AuditEntryRow with(AuditEntryRow row, long sequence) {
+      return with(row, sequence, row.content().orElseThrow());
     }
 
-    private AuditEntryRow with(AuditEntryRow row, long place, ByteString content) {
+    private AuditEntryRow with(AuditEntryRow row, long sequence, ByteString content) {
       return new AuditEntryRow(
           row.subject(),
-          place,
+          sequence,
           row.format(),
           row.previous(),
           row.hash(),
@@ -209,7 +209,7 @@ class AuditTrailVerifierTest {
               0,
               new AuditValueRow(
                   row.subject(),
-                  row.place(),
+                  row.sequence(),
                   row.id(),
                   salt,
                   content,

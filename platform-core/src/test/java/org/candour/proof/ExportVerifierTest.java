@@ -64,7 +64,7 @@ class ExportVerifierTest {
     for (AuditEntryRow row : shire.rows.get(CASE)) {
       entries.add(
           new EntryWithPath(
-              withheld.contains(row.place()) ? hashOnly(row) : row, Optional.empty()));
+              withheld.contains(row.sequence()) ? hashOnly(row) : row, Optional.empty()));
     }
     List<ByteString> hashes =
         shire.rows.get(BODY).stream().map(r -> Merkle.leaf(r.hash())).toList();
@@ -74,7 +74,7 @@ class ExportVerifierTest {
           new EntryWithPath(i == 2 ? hashOnly(row) : row, Optional.of(Merkle.path(hashes, i))));
     }
     List<AuditValueRow> values =
-        shire.values.get(CASE).stream().filter(v -> !withheld.contains(v.place())).toList();
+        shire.values.get(CASE).stream().filter(v -> !withheld.contains(v.sequence())).toList();
     List<LeafWithPath> leaves = new ArrayList<>();
     for (String key : List.of("journal " + CASE, "journal " + BODY, "framework 1", "calendar 1")) {
       int at = tree.index(key);
@@ -93,7 +93,7 @@ class ExportVerifierTest {
   private static AuditEntryRow hashOnly(AuditEntryRow row) {
     return new AuditEntryRow(
         row.subject(),
-        row.place(),
+        row.sequence(),
         row.format(),
         row.previous(),
         row.hash(),
@@ -111,7 +111,7 @@ class ExportVerifierTest {
     assertEquals(List.of(), checked.faults());
     assertEquals("The decision in entry 4 of case NS-2026-0001", checked.of());
     String found = String.join("\n", checked.found());
-    for (String says :
+    for (String message :
         List.of(
             "Every file is as it was exported",
             "Signed head 1 of 14 January 2026, 09:20:00 is signed by key ",
@@ -122,7 +122,7 @@ class ExportVerifierTest {
             "4 entries of a body's journal",
             "entry 4: the attendance it depends on (1 seat, 0 votes) matches the arrivals",
             "Entry 4 is a decision: step “decide”, option “review”")) {
-      assertTrue(found.contains(says), says + " in\n" + found);
+      assertTrue(found.contains(message), message + " in\n" + found);
     }
     assertEquals(List.of(), checked.notes());
   }

@@ -83,9 +83,9 @@ final class InMemoryAuditTrail implements AuditTrailSnapshot {
                 false));
   }
 
-  static AuditValueRow at(AuditValueRow v, long place) {
+  static AuditValueRow at(AuditValueRow v, long sequence) {
     return new AuditValueRow(
-        v.subject(), place, v.id(), v.salt(), v.content(), v.erased(), v.withheld());
+        v.subject(), sequence, v.id(), v.salt(), v.content(), v.erased(), v.withheld());
   }
 
   void append(String id, String what) {
@@ -94,16 +94,16 @@ final class InMemoryAuditTrail implements AuditTrailSnapshot {
     all.add(row(id, all.size() + 1, previous, what));
   }
 
-  static AuditEntryRow row(String id, long place, ByteString previous, String what) {
+  static AuditEntryRow row(String id, long sequence, ByteString previous, String what) {
     ByteString content =
         ByteString.utf8(
             "{\"stamp\":{\"happened\":\"2026-01-14\",\"recorded\":\"2026-01-14T09:15:00Z\",\"by\":"
                 + "{\"person\":\"mo\"},\"framework\":1,\"calendar\":1},\"what\":"
                 + what
                 + ",\"verdict\":{\"criteria\":{},\"marks\":[]}}");
-    ByteString hash = Sha256.entry(previous, NAME, id, place, 1, content);
+    ByteString hash = Sha256.entry(previous, NAME, id, sequence, 1, content);
     return new AuditEntryRow(
-        id, place, 1, previous, hash, Optional.of(content), ParsedEntry.of(content).columns());
+        id, sequence, 1, previous, hash, Optional.of(content), ParsedEntry.of(content).columns());
   }
 
   /** Signs a tree head over everything so far. */
@@ -169,9 +169,9 @@ final class InMemoryAuditTrail implements AuditTrailSnapshot {
     references.clear();
     journals.forEach(
         (id, journal) -> {
-          long last = newest.get("journal " + id).place();
-          rows.get(id).removeIf(r -> r.place() > last);
-          values.getOrDefault(id, new ArrayList<>()).removeIf(v -> v.place() > last);
+          long last = newest.get("journal " + id).sequence();
+          rows.get(id).removeIf(r -> r.sequence() > last);
+          values.getOrDefault(id, new ArrayList<>()).removeIf(v -> v.sequence() > last);
           journal.reference().ifPresent(references::add);
         });
     numbers.put(2026, (long) references.size());
@@ -224,8 +224,8 @@ final class InMemoryAuditTrail implements AuditTrailSnapshot {
   }
 
   @Override
-  public List<SignedTreeHead> heads(long after, int most) {
-    return heads.stream().filter(h -> h.head().counter() > after).limit(most).toList();
+  public List<SignedTreeHead> heads(long after, int maximum) {
+    return heads.stream().filter(h -> h.head().counter() > after).limit(maximum).toList();
   }
 
   @Override
@@ -259,7 +259,7 @@ final class InMemoryAuditTrail implements AuditTrailSnapshot {
     List<StampedLeaf> signed = leaves.stream().filter(l -> l.leaf().id().equals(id)).toList();
     List<AuditValueRow> beside =
         values.getOrDefault(id, List.of()).stream()
-            .filter(v -> rows.stream().anyMatch(r -> r.place() == v.place()))
+            .filter(v -> rows.stream().anyMatch(r -> r.sequence() == v.sequence()))
             .toList();
     JournalIdentity journal = journals.get(id);
     return new Part(journal, signed, rows, beside);

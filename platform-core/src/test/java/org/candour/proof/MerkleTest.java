@@ -99,7 +99,7 @@ class MerkleTest {
       List<ByteString> all = kept.leaves().stream().map(MerkleLeaf::leafHash).toList();
       assertEquals(Merkle.root(all), kept.root(), "round " + round);
       assertEquals(kept.leaves().stream().sorted().toList(), kept.leaves());
-      assertEquals(kept.leaves().stream().mapToLong(MerkleLeaf::place).sum(), kept.entries());
+      assertEquals(kept.leaves().stream().mapToLong(MerkleLeaf::sequence).sum(), kept.entries());
     }
     assertEquals(-1, kept.index("journal nowhere"));
     String key = kept.leaves().get(5).key();

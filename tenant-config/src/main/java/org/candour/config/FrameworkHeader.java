@@ -14,7 +14,7 @@ import org.candour.domain.time.LondonTime;
  */
 record FrameworkHeader(Optional<YamlNode.Text> partnership, Optional<ReviewDate> reviewDate) {
   /** The date by which the framework is to be reviewed. */
-  record ReviewDate(SourceLocation place, LocalDate day) {}
+  record ReviewDate(SourceLocation location, LocalDate day) {}
 
   /** Rejects another partnership's document, and warns if the review date has passed. */
   void check(UploadContext upload, ErrorCollector errors) {
@@ -22,13 +22,13 @@ record FrameworkHeader(Optional<YamlNode.Text> partnership, Optional<ReviewDate>
       YamlNode.Text written = partnership.get();
       String expected = upload.partnership().get().value();
       if (!written.text().equals(expected)) {
-        errors.add(written.place(), Kind.OTHER_PARTNERSHIP, written.text(), expected);
+        errors.add(written.location(), Kind.OTHER_PARTNERSHIP, written.text(), expected);
       }
     }
     reviewDate
         .filter(date -> upload.today().filter(date.day()::isBefore).isPresent())
         .ifPresent(
             date ->
-                errors.add(date.place(), Kind.REVIEW_DAY_PASSED, LondonTime.format(date.day())));
+                errors.add(date.location(), Kind.REVIEW_DAY_PASSED, LondonTime.format(date.day())));
   }
 }

@@ -108,7 +108,7 @@ public final class FrameworkReader {
               .ifPresent(
                   id ->
                       errors.add(
-                          id.place(),
+                          id.location(),
                           Kind.OTHER_PARTNERSHIP,
                           id.text(),
                           framework.partnership().value()));
@@ -166,7 +166,7 @@ public final class FrameworkReader {
 
   private static void add(SemanticChecks.Violation found, YamlTree tree, ErrorCollector errors) {
     errors.add(
-        tree.place(found.paths().toArray(String[]::new)),
+        tree.location(found.paths().toArray(String[]::new)),
         found.kind(),
         found.arguments().toArray(String[]::new));
   }

@@ -49,7 +49,7 @@ final class FrameworkRootParser {
   Framework framework(YamlSection root) {
     Calendar calendar = calendar(root);
     Map<String, Field> facts = context.readFacts(root);
-    Map<String, Field> appointmentAsks = context.readAppointmentAsks(root);
+    Map<String, Field> appointmentQuestions = context.readAppointmentQuestions(root);
     texts(root, "documents");
     texts(root, "outside");
     reviewDate = reviewDate(root);
@@ -78,7 +78,7 @@ final class FrameworkRootParser {
         new ReviewParser(context).reviews(root),
         root.subsections("ladders", new EscalationPathParser(context)::ladder),
         context.rules().all(),
-        appointmentAsks,
+        appointmentQuestions,
         context.duties().all(),
         root.subsections("occasions", new OccasionParser(context)::occasion),
         root.subsections("papers", new PaperParser(context)::paper),
@@ -104,7 +104,7 @@ final class FrameworkRootParser {
       context
           .frameworkErrors()
           .add(
-              id.get().place(),
+              id.get().location(),
               Kind.BAD_VALUE,
               id.get().text(),
               "a short id made of lower-case letters, digits and hyphens");
@@ -121,7 +121,7 @@ final class FrameworkRootParser {
 
   private Optional<FrameworkHeader.ReviewDate> reviewDate(YamlSection root) {
     return root.optionalText("to be reviewed by")
-        .map(text -> new FrameworkHeader.ReviewDate(text.place(), day(text)))
+        .map(text -> new FrameworkHeader.ReviewDate(text.location(), day(text)))
         .filter(date -> !date.day().equals(LocalDate.EPOCH));
   }
 
@@ -131,7 +131,10 @@ final class FrameworkRootParser {
       context
           .frameworkErrors()
           .add(
-              version.get().place(), Kind.BAD_VALUE, version.get().text(), "a whole number from 1");
+              version.get().location(),
+              Kind.BAD_VALUE,
+              version.get().text(),
+              "a whole number from 1");
       return 1;
     }
     return version.map(v -> Integer.parseInt(v.text())).orElse(1);

@@ -101,7 +101,7 @@ public record NormalisedDocument(String text, YamlTree tree) {
     return found.all().stream()
         .filter(error -> error.is(SyntaxErrorKind.TWO_COLONS))
         .findFirst()
-        .map(FrameworkError::place)
+        .map(FrameworkError::location)
         .flatMap(location -> SavedTextCleaner.quoteValue(text, location.line(), errors));
   }
 }

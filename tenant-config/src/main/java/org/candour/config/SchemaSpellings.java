@@ -194,7 +194,7 @@ final class SchemaSpellings {
 
   /** Identifies schemas by their paths, because comparing their content would be slow. */
   private static String id(List<YamlNode.Keys> schemas) {
-    return String.join(" ", schemas.stream().map(keys -> keys.place().path()).toList());
+    return String.join(" ", schemas.stream().map(keys -> keys.location().path()).toList());
   }
 
   private Collection<YamlNode.Keys> all(List<YamlNode.Keys> schemas) {
@@ -204,7 +204,7 @@ final class SchemaSpellings {
   }
 
   private void gather(YamlNode.Keys keys, Map<String, YamlNode.Keys> all) {
-    if (all.putIfAbsent(keys.place().path(), keys) == null) {
+    if (all.putIfAbsent(keys.location().path(), keys) == null) {
       schema.subschemas(keys).forEach(otherKeys -> gather(otherKeys, all));
     }
   }

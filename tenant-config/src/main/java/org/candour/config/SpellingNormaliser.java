@@ -30,7 +30,7 @@ final class SpellingNormaliser {
     }
   }
 
-  private record Change(SourceLocation place, String was, String is) {}
+  private record Change(SourceLocation location, String was, String is) {}
 
   /** A lazy holder, initialised when the first document is read. */
   private static final class Published {
@@ -61,12 +61,12 @@ final class SpellingNormaliser {
     LineIndex lines = new LineIndex(text);
     StringBuilder all = new StringBuilder(text);
     changes.sort(
-        Comparator.comparingInt((Change c) -> c.place().line())
-            .thenComparingInt(c -> c.place().column())
+        Comparator.comparingInt((Change c) -> c.location().line())
+            .thenComparingInt(c -> c.location().column())
             .reversed());
     boolean changed = false;
     for (Change change : changes) {
-      int at = lines.offset(change.place());
+      int at = lines.offset(change.location());
       int from = text.startsWith(change.was(), at) ? at : at + 1; // skip an opening quotation mark
       if (text.startsWith(change.was(), from)) {
         all.replace(from, from + change.was().length(), change.is());
@@ -133,7 +133,7 @@ final class SpellingNormaliser {
                   form.refers()
                       ? SchemaSpellings.reference(text.text(), names.given())
                       : SchemaSpellings.withPlainHyphens(text.text()))
-          .ifPresent(is -> changes.add(new Change(text.place(), text.text(), is)));
+          .ifPresent(is -> changes.add(new Change(text.location(), text.text(), is)));
     }
   }
 

@@ -111,15 +111,14 @@ class AccessTest {
 
   @Test
   void are_described_in_plain_english() {
-    String words =
+    String text =
         PolicyMarkdownRenderer.of(
             PlainPolicy.of(withAccess(SAID).read().framework().orElseThrow()));
-    assertTrue(words.contains("Requests are decided by the business unit or the Director."), words);
-    assertTrue(words.contains("Access is granted for 2 weeks at most."), words);
+    assertTrue(text.contains("Requests are decided by the business unit or the Director."), text);
+    assertTrue(text.contains("Access is granted for 2 weeks at most."), text);
     assertTrue(
-        words.contains(
-            "Before seeing the papers, participants must declare: “I have no conflict”."),
-        words);
+        text.contains("Before seeing the papers, participants must declare: “I have no conflict”."),
+        text);
   }
 
   @Test

@@ -37,7 +37,7 @@ class AgendaTest {
 
   private static List<String> on(String day) {
     return Engine.agenda(framework(), "case-panel", LocalDate.parse(day)).stream()
-        .map(AgendaItem::words)
+        .map(AgendaItem::displayText)
         .toList();
   }
 

@@ -53,7 +53,7 @@ class AppointmentRulesTest {
   }
 
   private List<String> refused(Appointment proposed, Facts declared) {
-    return appoint(proposed, declared).refused().stream().map(Reason::says).toList();
+    return appoint(proposed, declared).refused().stream().map(Reason::message).toList();
   }
 
   private static String rule(AppointmentValidationResult result) {
@@ -76,7 +76,7 @@ class AppointmentRulesTest {
       AppointmentValidationResult result = appoint(of("cat", "health", ICB), CLEAR);
       assertEquals(
           List.of("The place “Integrated care board” on Forum is full: all 2 places are taken."),
-          result.refused().stream().map(Reason::says).toList());
+          result.refused().stream().map(Reason::message).toList());
       assertEquals("SS-A-06", rule(result));
     }
 
@@ -113,7 +113,7 @@ class AppointmentRulesTest {
           List.of(
               "This person is not eligible for the place “Integrated care board” on Forum:"
                   + " Chairs a scrutiny committee."),
-          result.refused().stream().map(Reason::says).toList());
+          result.refused().stream().map(Reason::message).toList());
       assertEquals("SS-A-25", rule(result));
     }
 
@@ -122,7 +122,7 @@ class AppointmentRulesTest {
       AppointmentValidationResult result = appoint(of("ann", "health", ICB), Facts.none());
       assertEquals(
           List.of("“Chairs a scrutiny committee” must be answered first."),
-          result.refused().stream().map(Reason::says).toList());
+          result.refused().stream().map(Reason::message).toList());
       assertEquals(Reason.Kind.INPUT, result.refused().get(0).kind());
     }
 
@@ -203,7 +203,7 @@ class AppointmentRulesTest {
           List.of(
               "This person is not eligible for the role of Independent Reviewer: they have"
                   + " a role with the statutory partners."),
-          result.refused().stream().map(Reason::says).toList());
+          result.refused().stream().map(Reason::message).toList());
       assertEquals("SS-B-09", rule(result));
     }
 
@@ -346,7 +346,7 @@ class AppointmentRulesTest {
   class What_is_vacant {
     private List<String> vacant() {
       return Engine.vacancies(framework, new Appointments(held), DAY).stream()
-          .map(Vacancy::says)
+          .map(Vacancy::message)
           .toList();
     }
 

@@ -41,7 +41,7 @@ class BadInputTest {
     }
     FrameworkError error = only(bomb.toString());
     assertEquals(Kind.ALIAS, error.kind());
-    assertEquals(2, error.place().line());
+    assertEquals(2, error.location().line());
   }
 
   @ParameterizedTest
@@ -86,7 +86,7 @@ class BadInputTest {
   void a_tag_is_refused_before_anything_is_made_of_it() {
     assertTrue(
         read("name: !!javax.script.ScriptEngineManager [x]\n").frameworkErrors().stream()
-            .anyMatch(d -> d.kind() == Kind.TAG && d.place().column() == 7));
+            .anyMatch(d -> d.kind() == Kind.TAG && d.location().column() == 7));
   }
 
   @Test
@@ -98,7 +98,7 @@ class BadInputTest {
   void bad_syntax_has_a_line_and_a_column() {
     FrameworkError error = only("name: Northshire\nversion: [1, 2\ncalendar: x\n");
     assertEquals(Kind.NOT_YAML, error.kind());
-    assertTrue(error.place().line() > 1, error.describe());
+    assertTrue(error.location().line() > 1, error.describe());
   }
 
   @Test
@@ -108,7 +108,7 @@ class BadInputTest {
     for (int i = 0; i < 501; i++) {
       keys.append("k").append(i).append(": x\n");
     }
-    assertEquals(501, only(keys.toString()).place().line());
+    assertEquals(501, only(keys.toString()).location().line());
   }
 
   @Test

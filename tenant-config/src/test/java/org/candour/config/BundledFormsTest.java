@@ -36,7 +36,7 @@ class BundledFormsTest {
   @ParameterizedTest
   @ValueSource(strings = {"dudley", "kent"})
   void the_absent_agencies_are_suggested_for_the_question_about_them(String partnership) {
-    assertThat(steps(partnership).flatMap(step -> step.asks().stream()))
+    assertThat(steps(partnership).flatMap(step -> step.questions().stream()))
         .filteredOn(question -> question.prefill().equals(Optional.of(Prefill.ABSENT_AGENCIES)))
         .extracting(question -> question.field().id())
         .containsExactly("agencies-missing");

@@ -118,7 +118,7 @@ class BundledFrameworkContentTest {
   void cites_a_section_for_each_rule_and_says_it_in_a_sentence(PartnershipId partnership) {
     for (Rule rule : BundledFrameworks.framework(partnership).rules().values()) {
       assertFalse(rule.cites().section().isBlank(), rule.id().value());
-      assertTrue(rule.says().endsWith("."), rule.id().value());
+      assertTrue(rule.text().endsWith("."), rule.id().value());
       rule.assumed().ifPresent(reading -> assertTrue(reading.endsWith("."), rule.id().value()));
     }
   }

@@ -104,7 +104,7 @@ class CaseDutiesTest {
     void when_a_step_of_a_review_has_the_same_id() {
       FrameworkError both = withCaseDuties(TOLD.replace("told:", "notify:")).errors().get(0);
       assertEquals(Kind.NAME_TWICE, both.kind());
-      assertEquals("case duties.notify", both.place().path());
+      assertEquals("case duties.notify", both.location().path());
     }
 
     @Test

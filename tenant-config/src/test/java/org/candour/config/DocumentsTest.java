@@ -53,7 +53,7 @@ class DocumentsTest {
 
     assertThat(review.approved()).contains("bb");
     assertThat(review.assessment().findings())
-        .extracting(finding -> finding.reason().says())
+        .extracting(finding -> finding.reason().message())
         .containsExactly(
             "Version 3 of “Report” is not signed off. Version 2 remains the approved one.");
 

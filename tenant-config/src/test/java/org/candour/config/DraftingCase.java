@@ -126,7 +126,7 @@ final class DraftingCase {
                 olderClient ? Strictness.LENIENT : Strictness.FULL,
                 false));
     if (ruling instanceof Ruling.Refused refused) {
-      return refused.reasons().stream().map(Reason::says).toList();
+      return refused.reasons().stream().map(Reason::message).toList();
     }
     ((Ruling.Admitted) ruling).entries().forEach(entry -> file = file.plus(entry));
     return List.of();

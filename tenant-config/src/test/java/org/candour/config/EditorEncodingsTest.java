@@ -112,7 +112,7 @@ class EditorEncodingsTest {
         read(PLAIN.replace("says: Cases are appraised.", "says: Cases are appraised: it's due."));
     assertEquals(
         "Cases are appraised: it's due.",
-        reading.framework().orElseThrow().reviews().get("appraisal").rule().says());
+        reading.framework().orElseThrow().reviews().get("appraisal").rule().text());
     assertEquals(List.of(Kind.COLON_TAKEN), kinds(reading.warnings()));
   }
 

@@ -20,8 +20,8 @@ class EmailedFrameworkTest {
       "The business unit tells every partner of it within one working day, and asks each of them"
           + " what they know of the child, of the family and of those who live there.";
 
-  private static String with(String says) {
-    return SmallFramework.SOUND.replace("says: Cases are appraised.", "says: " + says);
+  private static String with(String message) {
+    return SmallFramework.SOUND.replace("says: Cases are appraised.", "says: " + message);
   }
 
   /** Hard-wraps the text as email clients do, continuing each line in the first column. */
@@ -87,7 +87,7 @@ class EmailedFrameworkTest {
     assertTrue(sent.lines().anyMatch(line -> line.startsWith("what they")), sent);
     FrameworkError error = read(sent).frameworkErrors().get(0);
     assertTrue(error.describe().contains("An email program may have wrapped it"), error.describe());
-    assertTrue(sent.lines().toList().get(error.place().line() - 1).startsWith("what they"));
+    assertTrue(sent.lines().toList().get(error.location().line() - 1).startsWith("what they"));
   }
 
   @ParameterizedTest

@@ -137,6 +137,8 @@ record ForumFrameworkFixture(String text) {
 
   /** Returns the kind and location of every validation error. */
   List<String> errors() {
-    return read().frameworkErrors().stream().map(d -> d.kind() + " " + d.place().path()).toList();
+    return read().frameworkErrors().stream()
+        .map(d -> d.kind() + " " + d.location().path())
+        .toList();
   }
 }

@@ -33,7 +33,7 @@ class FrameworkReaderTest {
     Framework framework = new SmallFramework(SmallFramework.SOUND).read().framework().orElseThrow();
     assertEquals(
         "Cases are appraised.",
-        framework.reviews().get("appraisal").step("notify").orElseThrow().rule().says());
+        framework.reviews().get("appraisal").step("notify").orElseThrow().rule().text());
   }
 
   @Test
@@ -58,7 +58,7 @@ class FrameworkReaderTest {
       FrameworkError error = SmallFramework.with("rungs:", "rung:").errors().get(0);
       assertEquals(Kind.UNKNOWN_KEY, error.kind());
       assertEquals(List.of("rung", "rungs"), error.arguments());
-      assertEquals("ladders.up.rung", error.place().path());
+      assertEquals("ladders.up.rung", error.location().path());
       assertEquals("Did you mean “rungs”?", error.suggestedFix());
     }
 
@@ -223,7 +223,7 @@ class FrameworkReaderTest {
               .errors()
               .get(0);
       assertEquals(Kind.RULE_TWICE, error.kind());
-      assertEquals("ladders.up.rule", error.place().path());
+      assertEquals("ladders.up.rule", error.location().path());
     }
 
     @Test
@@ -238,7 +238,7 @@ class FrameworkReaderTest {
               .filter(d -> d.kind() == Kind.SETS_NOTHING_ASIDE)
               .findFirst()
               .orElseThrow();
-      assertEquals("ladders.up.set aside by[0]", error.place().path());
+      assertEquals("ladders.up.set aside by[0]", error.location().path());
     }
   }
 

@@ -24,10 +24,11 @@ class MeetingRulesTest {
   @Test
   void a_capped_quorum_states_its_interpretation() {
     assertEquals(
-        "At least 4 members, and of those 4 at most half councillors.", forum.quorum().words());
+        "At least 4 members, and of those 4 at most half councillors.",
+        forum.quorum().displayText());
     assertEquals(
         "At least 4 members, and of all present at most half councillors.",
-        read("share is: of those needed", "share is: of all present").quorum().words());
+        read("share is: of those needed", "share is: of all present").quorum().displayText());
   }
 
   @Test
@@ -35,7 +36,7 @@ class MeetingRulesTest {
     assertEquals(
         "The statutory partners in the room vote; a simple majority of those voting"
             + " decides. In a tie, the chair has a casting vote, but not on financial business.",
-        forum.voting().words());
+        forum.voting().displayText());
   }
 
   @Test
@@ -47,7 +48,7 @@ class MeetingRulesTest {
                     + "      casting vote: { by: a second vote, not on: financial }",
                 "way: majority of the membership")
             .voting()
-            .words());
+            .displayText());
   }
 
   @Nested
@@ -59,11 +60,11 @@ class MeetingRulesTest {
       assertEquals(
           "At least half of the filled places for the statutory partners. At least a third"
               + " of the filled places for members other than the statutory partners.",
-          financial.quorum().words());
+          financial.quorum().displayText());
       assertEquals(
           "Members vote; needed: at least 75 of the weighted vote in places for the"
               + " statutory partners and more than half of the members, of the membership.",
-          financial.voting().words());
+          financial.voting().displayText());
       assertEquals("SS-A-06", financial.votingRule().orElseThrow().id().value());
     }
 
@@ -93,7 +94,7 @@ class MeetingRulesTest {
                 Facts.none(),
                 LocalDate.of(2026, 5, 1),
                 ForumFrameworkFixture.framework().register());
-    assertTrue(chair.says().contains("The term is normally 2 years, up to 31 March 2028."));
+    assertTrue(chair.message().contains("The term is normally 2 years, up to 31 March 2028."));
     assertTrue(chair.vice().isPresent());
   }
 
@@ -112,7 +113,7 @@ class MeetingRulesTest {
                 Facts.none(),
                 LocalDate.of(2026, 10, 1),
                 ForumFrameworkFixture.framework().register());
-    assertTrue(chair.says().contains("the current turn is the Director of Public Health's."));
+    assertTrue(chair.message().contains("the current turn is the Director of Public Health's."));
   }
 
   @ParameterizedTest(name = "{0} -> {1}")

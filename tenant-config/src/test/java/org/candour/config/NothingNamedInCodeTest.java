@@ -82,7 +82,7 @@ class NothingNamedInCodeTest {
   /** Normalises text to lower-case words separated by single spaces, however they were joined. */
   private static String normalise(String text) {
     char[] letters = (" " + text + " ").toCharArray();
-    StringBuilder words = new StringBuilder(letters.length);
+    StringBuilder wording = new StringBuilder(letters.length);
     for (int i = 1; i < letters.length - 1; i++) {
       char previous = letters[i - 1];
       if (isAlphanumeric(letters[i])) {
@@ -90,12 +90,12 @@ class NothingNamedInCodeTest {
             Character.isUpperCase(letters[i])
                 && (!Character.isUpperCase(previous) || Character.isLowerCase(letters[i + 1]));
         if (hump || !isAlphanumeric(previous)) {
-          words.append(' ');
+          wording.append(' ');
         }
-        words.append(Character.toLowerCase(letters[i]));
+        wording.append(Character.toLowerCase(letters[i]));
       }
     }
-    return words.toString();
+    return wording.toString();
   }
 
   private static boolean isAlphanumeric(char character) {

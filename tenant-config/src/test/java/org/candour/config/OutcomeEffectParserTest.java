@@ -98,11 +98,11 @@ class OutcomeEffectParserTest {
             + " is not } }\n"
             + "      begin: {";
 
-    private static SmallFramework with(String who) {
+    private static SmallFramework with(String person) {
       return new SmallFramework(
           SmallFramework.with("begin: {", ASKED)
               .text()
-              .replace(BEGIN, who + ", after: [{ meet: review }]"));
+              .replace(BEGIN, person + ", after: [{ meet: review }]"));
     }
 
     @Test

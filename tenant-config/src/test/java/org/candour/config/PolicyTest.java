@@ -208,7 +208,7 @@ class PolicyTest {
       for (String rule : List.of("KE-E-06", "KE-E-07")) {
         assertEquals(
             4,
-            decision.asks().stream()
+            decision.questions().stream()
                 .filter(a -> a.rule().map(r -> r.id().value().equals(rule)).orElse(false))
                 .filter(a -> a.onlyFor().isEmpty())
                 .count());
@@ -251,7 +251,7 @@ class PolicyTest {
       assertEquals(
           List.of(
               "2 working days", "15 working days (counting days on which the office is closed)"),
-          both.of().stream().map(w -> w.limit().words()).toList());
+          both.of().stream().map(w -> w.limit().displayText()).toList());
     }
 
     @Test

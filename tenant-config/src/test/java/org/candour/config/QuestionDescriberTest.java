@@ -111,9 +111,9 @@ class QuestionDescriberTest {
         "chronology: { name: What was done?, rule: NS-G-01, takes: chronology, columns: { source:"
             + " Record, child-seen: Was the child seen? } }";
 
-    private static SmallFramework by(String who, String ask) {
+    private static SmallFramework by(String person, String ask) {
       return SmallFramework.with(
-          "who: local-authority", "who: " + who + "\n        asks: { " + ask + " }");
+          "who: local-authority", "who: " + person + "\n        asks: { " + ask + " }");
     }
 
     private static Field read(String ask) {
@@ -125,7 +125,7 @@ class QuestionDescriberTest {
           .get("appraisal")
           .step("notify")
           .orElseThrow()
-          .asks()
+          .questions()
           .get(0)
           .field();
     }

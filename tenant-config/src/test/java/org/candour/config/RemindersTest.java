@@ -41,13 +41,13 @@ class RemindersTest {
 
   @Test
   void they_are_described_in_plain_english() {
-    String words = PolicyMarkdownRenderer.of(PlainPolicy.of(read(withReminders(SAID))));
-    assertTrue(words.contains("5 working days before the due date"), words);
+    String text = PolicyMarkdownRenderer.of(PlainPolicy.of(read(withReminders(SAID))));
+    assertTrue(text.contains("5 working days before the due date"), text);
     assertTrue(
-        words.contains(
+        text.contains(
             "3 working days after the due date; then the Director and the chair of the"
                 + " Case Panel, if they belong to the agency responsible, are also notified"),
-        words);
+        text);
   }
 
   @Test
@@ -93,11 +93,11 @@ class RemindersTest {
 
   @Test
   void the_referrer_and_the_agencies_can_be_named_by_keyword_or_in_plain_english() {
-    for (String words : List.of("whoever referred", "the agency that referred")) {
-      assertEquals(new Owner.WhoeverReferred(words), recipient(words));
+    for (String text : List.of("whoever referred", "the agency that referred")) {
+      assertEquals(new Owner.WhoeverReferred(text), recipient(text));
     }
-    for (String words : List.of("each involved agency", "the agencies involved")) {
-      assertEquals(new Owner.EachInvolvedAgency(words), recipient(words));
+    for (String text : List.of("each involved agency", "the agencies involved")) {
+      assertEquals(new Owner.EachInvolvedAgency(text), recipient(text));
     }
     assertEquals(new Owner.Outside("the family"), recipient("the family"));
   }

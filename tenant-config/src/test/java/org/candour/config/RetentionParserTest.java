@@ -36,7 +36,7 @@ class RetentionParserTest {
   private static String months(RetentionRules retentionRules, String... types) {
     return retentionRules
         .ofCase(List.of(types))
-        .map(RetentionRules.RetentionPeriod::words)
+        .map(RetentionRules.RetentionPeriod::displayText)
         .orElse("not set");
   }
 
@@ -57,9 +57,9 @@ class RetentionParserTest {
 
   @Test
   void is_described_in_plain_english_including_what_is_not_set() {
-    String words = PolicyMarkdownRenderer.of(plain(TEXT));
-    assertTrue(words.contains("A case with “Joint Review” is kept for 25 years after it ended."));
-    assertTrue(words.contains("Not set in the policy for cases without a review and people"));
+    String text = PolicyMarkdownRenderer.of(plain(TEXT));
+    assertTrue(text.contains("A case with “Joint Review” is kept for 25 years after it ended."));
+    assertTrue(text.contains("Not set in the policy for cases without a review and people"));
     String silent = PolicyMarkdownRenderer.of(plain(SILENT));
     assertTrue(silent.matches("(?s).*How long records are kept\\W+Not set in the policy.*"));
   }
@@ -92,9 +92,9 @@ class RetentionParserTest {
             PolicySectionForm.of(policy, "retention.meetings", "record kept"),
             PolicySectionForm.of(policy, "retention.people", "record kept"))) {
       assertEquals(List.of(), form.validate(submission));
-      String words =
+      String text =
           PolicyMarkdownRenderer.of(plain(YamlEdits.apply(SILENT, form.edits(submission))));
-      assertTrue(words.contains("is kept for 7 years"), form.at());
+      assertTrue(text.contains("is kept for 7 years"), form.at());
     }
     PolicySectionForm untouched = PolicySectionForm.of(policy, "retention", "retention");
     assertEquals(
@@ -110,7 +110,7 @@ class RetentionParserTest {
     assertEquals(
         List.of("retention.cases[0].reviews[0]", "retention.meetings.kept for"),
         read(wrong).frameworkErrors().stream()
-            .map(frameworkError -> frameworkError.place().path())
+            .map(frameworkError -> frameworkError.location().path())
             .sorted()
             .toList());
   }

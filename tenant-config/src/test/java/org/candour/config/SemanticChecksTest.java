@@ -19,7 +19,7 @@ class SemanticChecksTest {
       FrameworkError error =
           SmallFramework.with("tells: ministry", "after: [notify]").errors().get(0);
       assertEquals(Kind.UNREACHABLE, error.kind());
-      assertEquals("reviews.appraisal.steps.notify.after", error.place().path());
+      assertEquals("reviews.appraisal.steps.notify.after", error.location().path());
     }
 
     @Test
@@ -92,7 +92,7 @@ class SemanticChecksTest {
               .filter(d -> d.kind() == Kind.NOBODY_OWNS)
               .findFirst()
               .orElseThrow();
-      assertEquals("reviews.appraisal.steps.notify.who", error.place().path());
+      assertEquals("reviews.appraisal.steps.notify.who", error.location().path());
     }
 
     @Test

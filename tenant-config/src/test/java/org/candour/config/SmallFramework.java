@@ -162,7 +162,7 @@ record SmallFramework(String text) {
     int line = (int) before.chars().filter(c -> c == '\n').count() + 1;
     int column = index - before.lastIndexOf('\n');
     assertEquals(
-        line + ":" + column, all.get(0).place().line() + ":" + all.get(0).place().column());
+        line + ":" + column, all.get(0).location().line() + ":" + all.get(0).location().column());
     return all.get(0);
   }
 }

@@ -141,7 +141,7 @@ class TemplateCatalogueTest {
   void has_optional_referral_questions_for_the_front_sheet_of_a_pack(PolicyTemplate template) {
     Framework framework = read(template).framework().orElseThrow();
 
-    assertThat(framework.reviews().get("rapid-review").referral().asks())
+    assertThat(framework.reviews().get("rapid-review").referral().questions())
         .filteredOn(question -> question.rule().isEmpty())
         .extracting(question -> question.field().id())
         .contains("present-safety", "parallel-proceedings");

@@ -68,7 +68,7 @@ class TimeTest {
       return within
           .limit()
           .from(new OnDate(LocalDate.parse(from)), BankHolidays.of("england-and-wales"))
-          .words();
+          .displayText();
     }
 
     @Test
@@ -107,7 +107,7 @@ class TimeTest {
       assertEquals(
           new DeadlineAnchor.StepPlanned("begin", "the planned date of “Review begun”"),
           ahead.anchor());
-      assertEquals("7 working days", ahead.gap().gap().words());
+      assertEquals("7 working days", ahead.gap().gap().displayText());
     }
 
     @Test
@@ -123,7 +123,7 @@ class TimeTest {
 
       assertEquals(
           List.of("3 weeks", "5 working days before", "0 days"),
-          earliest.of().stream().map(w -> w.limit().words()).toList());
+          earliest.of().stream().map(w -> w.limit().displayText()).toList());
       assertEquals(
           "the first meeting of the Case Panel after the referral was received",
           earliest.of().get(1).anchor().name());
@@ -189,7 +189,7 @@ class TimeTest {
     void are_near_an_event_or_between_two_days_of_the_year() {
       TimeLimitShape.NotNear near =
           (TimeLimitShape.NotNear) shape(begun("not within: 5 working days, of: aware"), "begin");
-      assertEquals("5 working days", near.gap().words());
+      assertEquals("5 working days", near.gap().displayText());
       TimeLimitShape.NotBetween between =
           (TimeLimitShape.NotBetween)
               shape(begun("not between: 20 December and 2 January"), "begin");
@@ -226,7 +226,7 @@ class TimeTest {
       TimeLimitShape.Again again =
           (TimeLimitShape.Again)
               shape(begun("every: 18 months, of: meet, from the last time: yes"), "begin");
-      assertEquals("every 18 months from when it was last done", again.recurrence().words());
+      assertEquals("every 18 months from when it was last done", again.recurrence().displayText());
     }
 
     @Test
@@ -276,7 +276,9 @@ class TimeTest {
       assertEquals(List.of(false, true), limits.stream().map(TimeLimit::target).toList());
       assertEquals(
           List.of("8 weeks", "6 weeks"),
-          limits.stream().map(l -> ((TimeLimitShape.Within) l.shape()).limit().words()).toList());
+          limits.stream()
+              .map(l -> ((TimeLimitShape.Within) l.shape()).limit().displayText())
+              .toList());
     }
 
     @Test
@@ -320,7 +322,7 @@ class TimeTest {
           List.of("Case Panel up to 10 working days", "Director up to 20 working days"),
           extension
               .chain()
-              .map(e -> e.who() + " up to " + e.upTo().orElseThrow().words())
+              .map(e -> e.who() + " up to " + e.upTo().orElseThrow().displayText())
               .toList());
     }
 

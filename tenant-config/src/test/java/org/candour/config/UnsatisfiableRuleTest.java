@@ -177,6 +177,6 @@ class UnsatisfiableRuleTest {
     assertEquals(1, warnings.size());
     assertEquals(
         text.text().lines().filter(line -> !line.isEmpty()).count(),
-        warnings.get(0).place().line());
+        warnings.get(0).location().line());
   }
 }

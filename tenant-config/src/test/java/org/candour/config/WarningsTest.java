@@ -85,21 +85,21 @@ class WarningsTest {
   class TwoNames {
     @Test
     void when_a_recipient_that_has_an_id_is_named_in_free_text() {
-      for (String words : List.of("the Ministry", "a director", "The Case Panel")) {
-        only(Kind.NAMED_BY_WORDS, notifying(words));
+      for (String text : List.of("the Ministry", "a director", "The Case Panel")) {
+        only(Kind.NAMED_BY_WORDS, notifying(text));
       }
       only(Kind.NAMED_BY_WORDS, notifying("the chair of the Case Panel"));
     }
 
     @Test
     void but_not_when_it_is_named_by_its_id_or_has_none() {
-      for (String who : List.of("director", "chair of case-panel", "the family")) {
-        assertEquals(List.of(), warnings(notifying(who)), who);
+      for (String person : List.of("director", "chair of case-panel", "the family")) {
+        assertEquals(List.of(), warnings(notifying(person)), person);
       }
     }
 
-    private static SmallFramework notifying(String who) {
-      return SmallFramework.with("tells: ministry", "tells: [" + who + "]");
+    private static SmallFramework notifying(String person) {
+      return SmallFramework.with("tells: ministry", "tells: [" + person + "]");
     }
   }
 
@@ -149,7 +149,7 @@ class WarningsTest {
             SmallFramework.with(
                 "none: Nothing",
                 "none: { name: Nothing, counts as: no-further-action }, drop: Dropped"));
-    assertEquals("reviews.appraisal.steps.meet.options.drop", warning.place().path());
+    assertEquals("reviews.appraisal.steps.meet.options.drop", warning.location().path());
   }
 
   @Test
@@ -158,7 +158,7 @@ class WarningsTest {
         only(
             Kind.NEVER_ASKED,
             SmallFramework.with("facts: [harmed, aware, place]", "facts: [harmed, aware]"));
-    assertEquals("facts.place", warning.place().path());
+    assertEquals("facts.place", warning.location().path());
   }
 
   @Nested
@@ -208,7 +208,7 @@ class WarningsTest {
             new SmallFramework(SmallFramework.SOUND),
             UploadContext.to(new PartnershipId("southshire"), TODAY));
     assertEquals(Kind.OTHER_PARTNERSHIP, reading.frameworkErrors().get(0).kind());
-    assertEquals("partnership", reading.frameworkErrors().get(0).place().path());
+    assertEquals("partnership", reading.frameworkErrors().get(0).location().path());
     assertTrue(reading.framework().isEmpty());
   }
 
@@ -227,7 +227,7 @@ class WarningsTest {
                       "duty: Ministry told\n",
                       "duty: Ministry told\n        when: { fact: place, is: away }\n"));
       assertEquals(Kind.UNREACHABLE, spoilt.errors().get(0).kind());
-      assertTrue(spoilt.errors().get(0).place().path().endsWith("notify.when"));
+      assertTrue(spoilt.errors().get(0).location().path().endsWith("notify.when"));
     }
 
     @Test

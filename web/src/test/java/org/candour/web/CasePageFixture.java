@@ -133,7 +133,7 @@ public final class CasePageFixture {
     Map<String, Value> facts = new LinkedHashMap<>();
     framework.facts().values().forEach(f -> facts.put(f.id(), sampleValue(f, option, yes)));
     String agency = framework.agencies().keySet().iterator().next();
-    Map<String, Value> answers = answers(type.referral().asks(), option, yes);
+    Map<String, Value> answers = answers(type.referral().questions(), option, yes);
     return tryAppend(
         THEN,
         new ReviewEvent.CaseOpened("T-2026-0001"),
@@ -141,9 +141,10 @@ public final class CasePageFixture {
         new ReviewEvent.ReviewOpened("review-1", type.id(), agency, answers));
   }
 
-  public static Map<String, Value> answers(List<PathwayQuestion> asks, int option, boolean yes) {
+  public static Map<String, Value> answers(
+      List<PathwayQuestion> questions, int option, boolean yes) {
     Map<String, Value> answers = new LinkedHashMap<>();
-    asks.forEach(a -> answers.put(a.field().id(), sampleValue(a.field(), option, yes)));
+    questions.forEach(a -> answers.put(a.field().id(), sampleValue(a.field(), option, yes)));
     return answers;
   }
 
@@ -192,8 +193,8 @@ public final class CasePageFixture {
     return entry;
   }
 
-  private boolean tryAppend(Instant at, JournalEvent... what) {
-    Ruling ruling = Engine.validate(caseFile(), proposal(at, Arrays.asList(what)));
+  private boolean tryAppend(Instant at, JournalEvent... events) {
+    Ruling ruling = Engine.validate(caseFile(), proposal(at, Arrays.asList(events)));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
       return true;
@@ -242,7 +243,7 @@ public final class CasePageFixture {
       if (step instanceof Step.Obligation duty
           && !(step.owner() instanceof Owner.EachInvolvedAgency)) {
         Optional<String> answer = duty.answers().stream().map(o -> o.id()).findFirst();
-        Map<String, Value> answers = answers(duty.asks(), 0, true);
+        Map<String, Value> answers = answers(duty.questions(), 0, true);
         tryAppend(
             THEN.plusSeconds(3600),
             new ProgressEvent.StepDone("review-1", step.id(), Optional.empty(), answer, answers));
@@ -252,18 +253,18 @@ public final class CasePageFixture {
   }
 
   /** Also records these events, as the business unit. */
-  public CasePageFixture with(JournalEvent... what) {
-    if (!tryAppend(NOW, what)) {
-      throw new IllegalArgumentException(Arrays.toString(what));
+  public CasePageFixture with(JournalEvent... events) {
+    if (!tryAppend(NOW, events)) {
+      throw new IllegalArgumentException(Arrays.toString(events));
     }
     return this;
   }
 
   /** Records these events as having happened elsewhere, as the business unit reports them. */
-  public CasePageFixture reported(JournalEvent... what) {
+  public CasePageFixture reported(JournalEvent... events) {
     Proposal report =
         new Proposal(
-            List.of(what),
+            List.of(events),
             new AtInstant(NOW),
             NOW,
             new Actor(TEAM, "Business unit"),
@@ -293,9 +294,9 @@ public final class CasePageFixture {
         .anyMatch(s -> s.state() == org.candour.engine.assessment.StepStatus.State.MET);
   }
 
-  private static Proposal proposal(Instant at, List<JournalEvent> what) {
+  private static Proposal proposal(Instant at, List<JournalEvent> events) {
     return new Proposal(
-        what,
+        events,
         new AtInstant(at),
         at,
         new Actor(TEAM, "Business unit"),
@@ -474,12 +475,12 @@ public final class CasePageFixture {
   /** Creates a meeting with this decision on its agenda and every second seat filled. */
   public MeetingView meeting(Step.Decision step) {
     String body = ((Owner.OfBody) step.owner()).body();
-    List<JournalEvent> what = new ArrayList<>();
-    what.add(new MeetingEvent.MeetingCalled("m1", new AtInstant(NOW), MeetingMode.IN_ROOM));
-    what.add(new AgendaEvent.ItemListed("m1", "i1", "case", "review-1", step.id()));
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(new MeetingEvent.MeetingCalled("m1", new AtInstant(NOW), MeetingMode.IN_ROOM));
+    events.add(new AgendaEvent.ItemListed("m1", "i1", "case", "review-1", step.id()));
     List<Seat> seats = framework.body(body).orElseThrow().seats();
     bodies.remove(body);
-    Ruling ruling = Engine.validate(bodyFile(body), proposal(NOW, what));
+    Ruling ruling = Engine.validate(bodyFile(body), proposal(NOW, events));
     if (ruling instanceof Ruling.Refused refused) {
       throw new AssertionError(this + ": " + refused.reasons());
     }
@@ -556,7 +557,7 @@ public final class CasePageFixture {
   /** Returns a meeting of the body that has begun, with every member present and one added item. */
   public BusinessView business(String body) {
     bodies.remove(body);
-    List<JournalEvent> what =
+    List<JournalEvent> events =
         List.of(
             new MeetingEvent.MeetingCalled("m1", new AtInstant(NOW), MeetingMode.IN_ROOM),
             new ItemRaised(
@@ -575,7 +576,7 @@ public final class CasePageFixture {
     bodies.put(
         body,
         new ArrayList<>(
-            ((Ruling.Admitted) Engine.validate(bodyFile(body), proposal(NOW, what))).entries()));
+            ((Ruling.Admitted) Engine.validate(bodyFile(body), proposal(NOW, events))).entries()));
     framework.body(body).orElseThrow().seats().forEach(seat -> arrive(body, seat));
     BodyFile bodyFile = bodyFile(body);
     MeetingStatus status = Engine.assess(bodyFile, "m1", NOW).orElseThrow();

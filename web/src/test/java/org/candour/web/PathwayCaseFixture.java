@@ -92,10 +92,10 @@ public final class PathwayCaseFixture {
   }
 
   /** Records the events as the holder of this post. */
-  public PathwayCaseFixture does(String post, JournalEvent... what) {
+  public PathwayCaseFixture does(String post, JournalEvent... events) {
     Proposal proposal =
         new Proposal(
-            List.of(what),
+            List.of(events),
             new AtInstant(NOW),
             NOW,
             new Actor(new PersonId(post), post),

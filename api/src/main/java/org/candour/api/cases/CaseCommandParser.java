@@ -263,9 +263,9 @@ public final class CaseCommandParser {
   }
 
   private static CaseCommand correct(JsonRequest json, Framework framework) {
-    long place = json.sequenceNumber("place");
+    long sequence = json.sequenceNumber("place");
     String field = json.text("field");
-    return new CorrectionCommand.Correct(place, field, replacement(json, field, framework));
+    return new CorrectionCommand.Correct(sequence, field, replacement(json, field, framework));
   }
 
   private static Value replacement(JsonRequest json, String field, Framework framework) {

@@ -144,7 +144,7 @@ public record CaseResponse(
         assessment.itself().map(ItselfResponse::of),
         DueResponse.all(assessment.open()),
         assessment.findings().stream()
-            .map(f -> new FindingToSee(f.place(), ReasonResponse.of(f.reason())))
+            .map(f -> new FindingToSee(f.sequence(), ReasonResponse.of(f.reason())))
             .toList(),
         view.meetings().stream().map(MeetingLink::of).toList(),
         view.unseen().stream()

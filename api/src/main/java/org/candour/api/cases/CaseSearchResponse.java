@@ -64,12 +64,12 @@ public record CaseSearchResponse(
   }
 
   private static Row row(ListRows.CaseRow row) {
-    Optional<ListRows.Found> entry = row.found().filter(found -> found.place() > 0);
+    Optional<ListRows.Found> entry = row.found().filter(found -> found.sequence() > 0);
     return new Row(
         row.reference(),
         row.received(),
         Optional.of(row.initials()).filter(initials -> !initials.isEmpty()),
-        entry.map(ListRows.Found::place),
+        entry.map(ListRows.Found::sequence),
         entry.map(ListRows.Found::title),
         row.found().map(ListRows.Found::source));
   }

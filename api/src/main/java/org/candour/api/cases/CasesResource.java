@@ -76,7 +76,7 @@ public class CasesResource extends AbstractResource {
       @QueryParam("outcome") @DefaultValue("") String outcome,
       @QueryParam("page") @Nullable String page,
       @QueryParam("since") @Nullable String since) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     return QueryParams.cursor("since", since)
         .map(mark -> CaseListResponse.changed(listService.changed(user, mark)))
         .orElseGet(

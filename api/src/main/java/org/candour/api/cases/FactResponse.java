@@ -19,6 +19,6 @@ public record FactResponse(String id, String label, Value value, String words) {
   private static Optional<FactResponse> ifRecorded(Field field, Facts facts) {
     return facts
         .said(field.id())
-        .map(v -> new FactResponse(field.id(), field.label(), v, field.words(v)));
+        .map(v -> new FactResponse(field.id(), field.label(), v, field.displayText(v)));
   }
 }

@@ -58,12 +58,12 @@ public class JournalResource extends AbstractResource {
   private static List<JournalEntryResponse> entries(
       CaseView view, List<StoredEntry> all, long after) {
     Map<Long, StoredEntry> stored =
-        all.stream().collect(Collectors.toMap(StoredEntry::place, Function.identity()));
+        all.stream().collect(Collectors.toMap(StoredEntry::sequence, Function.identity()));
     return view.history().stream()
-        .filter(entry -> entry.place() > after)
+        .filter(entry -> entry.sequence() > after)
         .map(
             entry -> {
-              Optional<StoredEntry> kept = Optional.ofNullable(stored.get(entry.place()));
+              Optional<StoredEntry> kept = Optional.ofNullable(stored.get(entry.sequence()));
               return JournalEntryResponse.of(
                   entry,
                   view.names(),

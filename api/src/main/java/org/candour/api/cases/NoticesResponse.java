@@ -38,7 +38,7 @@ public record NoticesResponse(List<Notice> notices) implements JsonResponse {
           Optional.of(noticeView.review()).filter(review -> !review.equals(ReviewType.OF_CASE)),
           noticeView.step(),
           noticeView.name(),
-          noticeView.says(),
+          noticeView.message(),
           named(noticeView.to()),
           named(noticeView.without()),
           noticeView.byHand(),

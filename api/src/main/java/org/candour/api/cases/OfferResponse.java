@@ -40,6 +40,6 @@ public record OfferResponse(
         offer.open(),
         ReasonResponse.all(offer.refused()),
         offer.options().stream().map(ChoiceResponse::of).toList(),
-        offer.asks().stream().map(QuestionResponse::of).toList());
+        offer.questions().stream().map(QuestionResponse::of).toList());
   }
 }

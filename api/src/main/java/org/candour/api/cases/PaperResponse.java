@@ -42,10 +42,8 @@ public record PaperResponse(
           paperSource.stepName(),
           paperSource.agency(),
           paperSource.happened(),
-          paperSource.cameTo(),
-          paperSource.lines().stream()
-              .map(line -> new Answer(line.label(), line.words()))
-              .toList());
+          paperSource.outcome(),
+          paperSource.lines().stream().map(line -> new Answer(line.label(), line.text())).toList());
     }
   }
 

@@ -48,6 +48,6 @@ public class PreviousReferralsResource extends AbstractResource {
             .map(ReferralCommand.ReferredFamily::relatives)
             .orElse(List.of());
     json.validate();
-    return CaseSearchResponse.of(listService.referredBefore(caller.who(), facts, relatives));
+    return CaseSearchResponse.of(listService.referredBefore(caller.user(), facts, relatives));
   }
 }

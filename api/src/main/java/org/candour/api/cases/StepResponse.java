@@ -59,7 +59,7 @@ public record StepResponse(
         ReasonResponse.all(status.waitsFor()),
         DueResponse.all(status.due()),
         status.outcome().map(id -> new OutcomeResponse(id, status.outcomeLabel().orElse(id))),
-        status.place(),
+        status.sequence(),
         status.met(),
         status.planned(),
         status.history().silence().map(silent -> ReasonResponse.of(silent.why())),

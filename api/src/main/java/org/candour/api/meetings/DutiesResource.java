@@ -39,7 +39,7 @@ public class DutiesResource extends AbstractResource {
   /** Lists all such duties. */
   @GET
   public Duties list() {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     return new Duties(
         dutyService.all(user).stream()
             .flatMap(view -> StandingDutyResponse.all(view).stream())

@@ -150,8 +150,8 @@ public record MeetingResponse(
         person,
         view.names().getOrDefault(person, person),
         invitee.seats(),
-        invitee.said().map(meetingAnswered -> meetingAnswered.comes()),
-        invitee.said().flatMap(meetingAnswered -> meetingAnswered.deputy()).map(PersonId::value),
+        invitee.reply().map(meetingAnswered -> meetingAnswered.comes()),
+        invitee.reply().flatMap(meetingAnswered -> meetingAnswered.deputy()).map(PersonId::value),
         invitee.deputies().stream().map(PersonId::value).toList());
   }
 

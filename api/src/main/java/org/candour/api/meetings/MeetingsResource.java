@@ -64,7 +64,7 @@ public class MeetingsResource extends AbstractResource {
   @GET
   @Path("meetings")
   public Meetings list() {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     return new Meetings(listService.meetings(user).stream().map(MeetingRowResponse::of).toList());
   }
 
@@ -96,7 +96,7 @@ public class MeetingsResource extends AbstractResource {
     if (caller.framework().body(body).isEmpty()) {
       throw ProblemException.notFound();
     }
-    return new Attendance(meetingService.attendance(caller.who(), body));
+    return new Attendance(meetingService.attendance(caller.user(), body));
   }
 
   /** Calls a meeting. */
@@ -147,7 +147,7 @@ public class MeetingsResource extends AbstractResource {
         inCase.assessment().review(item.review()).orElseThrow(ProblemException::notFound);
     return new SuggestedAnswersResponse(
         new RecordedAnswers(inCase, review, item.sitting(), view.names())
-            .suggestions(review.type().step(item.step()).map(Step::asks).orElse(List.of())));
+            .suggestions(review.type().step(item.step()).map(Step::questions).orElse(List.of())));
   }
 
   /** Executes the meeting command selected by {@code do}. */

@@ -20,11 +20,12 @@ public record QuorumResponse(
   public static QuorumResponse of(QuorumVerdict verdict) {
     return new QuorumResponse(
         verdict.state(),
-        verdict.says(),
+        verdict.message(),
         verdict.needs().stream()
             .map(
                 n ->
-                    new NeedResponse(n.label(), n.needed(), n.here(), n.met(), n.metBy(), n.says()))
+                    new NeedResponse(
+                        n.label(), n.needed(), n.here(), n.met(), n.metBy(), n.message()))
             .toList(),
         verdict.notCounted().stream()
             .map(n -> new NotCountedResponse(AttendeeResponse.of(n.attendee()), n.message()))

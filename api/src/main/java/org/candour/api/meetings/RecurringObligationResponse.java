@@ -31,6 +31,6 @@ public record RecurringObligationResponse(
             recurringObligation.responsibleParty(), recurringObligation.owesName()),
         recurringObligation.expected().state(),
         recurringObligation.expected().by(),
-        recurringObligation.expected().says());
+        recurringObligation.expected().message());
   }
 }

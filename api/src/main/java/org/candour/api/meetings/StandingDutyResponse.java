@@ -42,12 +42,12 @@ public record StandingDutyResponse(
   public record DoneResponse(long place, EventTime happened, String by, Optional<String> note) {
     static DoneResponse of(JournalEntry entry) {
       return new DoneResponse(
-          entry.place(),
+          entry.sequence(),
           entry.metadata().happened(),
           entry.metadata().by().person().value(),
-          Optional.ofNullable(entry.what().answers().get(DutyDone.NOTE))
+          Optional.ofNullable(entry.event().answers().get(DutyDone.NOTE))
               .map(Value::open)
-              .map(Value::words));
+              .map(Value::displayText));
     }
   }
 
@@ -63,11 +63,12 @@ public record StandingDutyResponse(
         duty.body(),
         RuleResponse.of(duty.rule()),
         new DueResponse.Owes(duty.owner().code(), duty.owner().name()),
-        duty.frequencies().stream().map(Frequency::words).toList(),
+        duty.frequencies().stream().map(Frequency::displayText).toList(),
         duty.tells(),
         RecurringObligationResponse.all(view.obligations(duty.id())),
         view.done().stream()
-            .filter(e -> e.what() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
+            .filter(
+                e -> e.event() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
             .map(DoneResponse::of)
             .toList(),
         view.mine().contains(duty.id()),

@@ -104,14 +104,14 @@ public class PeopleResource extends AbstractResource {
         auditTrailService.ofPartnership(user()).orElseThrow(ProblemException::notFound);
     Map<Long, StoredEntry> stored =
         history.stored().stream()
-            .collect(Collectors.toMap(StoredEntry::place, Function.identity()));
+            .collect(Collectors.toMap(StoredEntry::sequence, Function.identity()));
     return new Journal(
         HashChainCheckResponse.of(history.chainHolds()),
         history.entries().stream()
-            .filter(entry -> entry.place() > after)
+            .filter(entry -> entry.sequence() > after)
             .map(
                 entry -> {
-                  StoredEntry kept = Objects.requireNonNull(stored.get(entry.place()));
+                  StoredEntry kept = Objects.requireNonNull(stored.get(entry.sequence()));
                   return JournalEntryResponse.of(
                       entry,
                       history.people().names(),

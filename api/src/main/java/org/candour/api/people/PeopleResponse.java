@@ -157,7 +157,7 @@ public record PeopleResponse(
       Instant requested) {
     static AccountToConfirm of(AccountRequest request) {
       return new AccountToConfirm(
-          request.place(),
+          request.sequence(),
           request.account().value(),
           request.name(),
           request.address(),
@@ -273,7 +273,7 @@ public record PeopleResponse(
     Optional<String> what = AppointmentRowMapper.postOrSeat(appointment.holding());
     return new AppointmentResponse(
         status.id(),
-        status.place(),
+        status.sequence(),
         kind(appointment),
         appointment.agency(),
         what.filter(w -> post),
@@ -285,7 +285,7 @@ public record PeopleResponse(
         appointment.left(),
         state(appointment, view),
         status.ended().map(AppointmentStatus.Ended::because),
-        status.ended().map(AppointmentStatus.Ended::place));
+        status.ended().map(AppointmentStatus.Ended::sequence));
   }
 
   private static Kind kind(Appointment appointment) {
@@ -312,7 +312,7 @@ public record PeopleResponse(
     return new UnheldResponse(
         vacantAgencyPost.post(),
         vacantAgencyPost.agency(),
-        vacantAgencyPost.says(),
+        vacantAgencyPost.message(),
         vacantAgencyPost.rule().map(RuleResponse::of));
   }
 
@@ -322,7 +322,7 @@ public record PeopleResponse(
         vacancy.seat(),
         vacancy.kind(),
         vacancy.places(),
-        vacancy.says(),
+        vacancy.message(),
         vacancy.rule().map(RuleResponse::of));
   }
 }

@@ -94,7 +94,7 @@ public record CaseDryRunResponse(
             .map(
                 stayView ->
                     new Staying(
-                        stayView.says(),
+                        stayView.message(),
                         nonEmpty(stayView.remedy()),
                         stayView.references(),
                         stayView.unnamed()))

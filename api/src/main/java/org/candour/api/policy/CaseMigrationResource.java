@@ -118,13 +118,13 @@ public class CaseMigrationResource extends AbstractResource {
     Caller caller = caller();
     int asked = versionNumber();
     boolean published =
-        partnershipService.frameworks(caller.who()).stream()
+        partnershipService.frameworks(caller.user()).stream()
             .anyMatch(storedFramework -> storedFramework.version() == asked);
     if (!published || !(caller.inBusinessUnit() || caller.scrutineer())) {
       throw ProblemException.notFound();
     }
     return caseMigrationService
-        .view(caller.who(), asked)
+        .view(caller.user(), asked)
         .map(CaseMigrationResponse::of)
         .orElseGet(() -> CaseMigrationResponse.none(asked));
   }

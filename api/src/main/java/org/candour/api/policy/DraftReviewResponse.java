@@ -52,10 +52,10 @@ public record DraftReviewResponse(
             .map(
                 found ->
                     new DepartureResponse(
-                        found.rule(), found.says(), found.changes(), found.reason()))
+                        found.rule(), found.message(), found.changes(), found.reason()))
             .toList(),
         comparison.mismatches().stream()
-            .map(found -> new MismatchResponse(found.rule(), found.says(), found.message()))
+            .map(found -> new MismatchResponse(found.rule(), found.text(), found.message()))
             .toList(),
         review.stream()
             .flatMap(found -> found.questions().all().stream())

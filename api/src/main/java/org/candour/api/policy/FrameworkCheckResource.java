@@ -47,7 +47,7 @@ public class FrameworkCheckResource extends AbstractResource {
   @Consumes(YAML)
   @MaxBodySize(MAX_BODY_BYTES)
   public Trial framework(byte[] yaml) {
-    PartnershipId here = caller().who().partnership();
+    PartnershipId here = caller().user().partnership();
     return runExamples(
         new FrameworkReader()
             .read(yaml, UploadContext.to(here, LondonTime.dayOf(clock.instant()))));
@@ -100,9 +100,9 @@ public class FrameworkCheckResource extends AbstractResource {
   public record DefectResponse(String path, int line, int column, String says, String mend) {
     public static DefectResponse of(FrameworkError error) {
       return new DefectResponse(
-          error.place().path(),
-          error.place().line(),
-          error.place().column(),
+          error.location().path(),
+          error.location().line(),
+          error.location().column(),
           error.message(),
           error.suggestedFix());
     }
@@ -125,7 +125,7 @@ public class FrameworkCheckResource extends AbstractResource {
       return new ExampleResponse(
           result.id(),
           result.name(),
-          result.place().line(),
+          result.location().line(),
           result.rules().stream().sorted().toList(),
           result.passed(),
           result.differences());

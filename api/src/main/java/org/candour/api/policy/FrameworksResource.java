@@ -45,7 +45,7 @@ public class FrameworksResource extends AbstractResource {
   }
 
   private List<StoredFramework> stored(Caller caller) {
-    return partnershipService.frameworks(caller.who());
+    return partnershipService.frameworks(caller.user());
   }
 
   private static Version version(StoredFramework stored, Caller caller) {

@@ -65,7 +65,7 @@ public class PolicyResource extends AbstractResource {
   public PathwaysResponse pathways(@PathParam("version") String version) {
     Caller caller = caller();
     ClosureView calendar =
-        closureService.view(caller.who()).orElseThrow(ProblemException::notFound);
+        closureService.view(caller.user()).orElseThrow(ProblemException::notFound);
     return PathwaysResponse.of(
         published.load(caller, version), calendar.today(), calendar.calendar());
   }

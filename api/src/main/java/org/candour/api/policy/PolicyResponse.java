@@ -78,7 +78,7 @@ public record PolicyResponse(
     static StatementResponse of(PolicyStatement statement) {
       return new StatementResponse(
           statement.topic(),
-          statement.says(),
+          statement.message(),
           statement.parts().stream().map(SayingResponse::of).toList(),
           statement.silent());
     }
@@ -88,7 +88,7 @@ public record PolicyResponse(
   public record SayingResponse(String says, List<SayingResponse> parts) {
     static SayingResponse of(RuleDescription description) {
       return new SayingResponse(
-          description.says(), description.parts().stream().map(SayingResponse::of).toList());
+          description.message(), description.parts().stream().map(SayingResponse::of).toList());
     }
   }
 

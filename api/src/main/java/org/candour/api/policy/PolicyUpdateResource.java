@@ -30,7 +30,7 @@ public class PolicyUpdateResource extends AbstractResource {
   @GET
   @RateLimited(RateLimit.POLICY)
   public UpdateResponse get() {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     if (!draftService.maySeeDrafts(user)) {
       throw ProblemException.notFound();
     }

@@ -67,7 +67,7 @@ public record PolicyVersionResponse(
   static PolicyVersionResponse of(VersionView view, VersionService versions, TenantUser user) {
     return new PolicyVersionResponse(
         view.version(),
-        view.stands(),
+        view.status(),
         view.from(),
         Optional.of(view.sha256()).filter(hash -> !hash.isEmpty()),
         view.proposed().stream()

@@ -15,7 +15,7 @@ public class PublishedFrameworkLoader {
 
   /** Returns the given version, or responds 404. */
   Framework load(Caller caller, String version) {
-    return partnershipService.frameworks(caller.who()).stream()
+    return partnershipService.frameworks(caller.user()).stream()
         .filter(f -> Integer.toString(f.version()).equals(version))
         .findFirst()
         .flatMap(f -> new FrameworkReader().read(f.text().array()).framework())

@@ -38,7 +38,7 @@ public class TemplatesResource extends AbstractResource {
   @GET
   public Templates list() {
     Caller caller = caller();
-    return new Templates(templateService.all(caller.who()).stream().map(Template::of).toList());
+    return new Templates(templateService.all(caller.user()).stream().map(Template::of).toList());
   }
 
   /** Compares a version, by default the one in force, with a template. */
@@ -49,11 +49,11 @@ public class TemplatesResource extends AbstractResource {
       @PathParam("template") String template, @QueryParam("version") @Nullable String version) {
     Caller caller = caller();
     TemplateView older =
-        templateService.find(caller.who(), template).orElseThrow(ProblemException::notFound);
+        templateService.find(caller.user(), template).orElseThrow(ProblemException::notFound);
     int number = version == null ? caller.framework().version() : QueryParams.version(version);
     VersionView newer =
         versionService
-            .find(caller.who(), number)
+            .find(caller.user(), number)
             .filter(versionView -> versionView.policy().isPresent())
             .orElseThrow(ProblemException::notFound);
     return new TemplateCompared(
@@ -72,7 +72,7 @@ public class TemplatesResource extends AbstractResource {
    */
   public record Template(String template, String name, String says, boolean begun) {
     static Template of(TemplateView view) {
-      return new Template(view.id(), view.name(), view.says(), view.begun());
+      return new Template(view.id(), view.name(), view.message(), view.begun());
     }
   }
 

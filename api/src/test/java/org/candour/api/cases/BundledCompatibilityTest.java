@@ -186,8 +186,8 @@ class BundledCompatibilityTest {
     Map<String, List<PathwayQuestion>> forms = new LinkedHashMap<>();
     for (ReviewType type : framework.pathways()) {
       String path = framework.partnership().value() + "/" + type.id();
-      forms.put(path + "/referral", type.referral().asks());
-      type.steps().forEach(step -> forms.put(path + "/" + step.id(), step.asks()));
+      forms.put(path + "/referral", type.referral().questions());
+      type.steps().forEach(step -> forms.put(path + "/" + step.id(), step.questions()));
     }
     return forms;
   }
@@ -219,12 +219,15 @@ class BundledCompatibilityTest {
                     .seats()
                     .forEach(seat -> ids.add(root + "bodies/" + id + "/" + seat.id())));
     framework.facts().values().forEach(fact -> addField(root + "facts", fact, ids));
-    framework.appointmentAsks().values().forEach(ask -> addField(root + "appointments", ask, ids));
+    framework
+        .appointmentQuestions()
+        .values()
+        .forEach(ask -> addField(root + "appointments", ask, ids));
     forms(framework)
         .forEach(
-            (form, asks) -> {
+            (form, questions) -> {
               ids.add(form);
-              asks.forEach(question -> addField(form, question.field(), ids));
+              questions.forEach(question -> addField(form, question.field(), ids));
             });
     for (ReviewType type : framework.pathways()) {
       for (Step step : type.steps()) {

@@ -57,7 +57,7 @@ class ReferralFormsTest {
       ReviewType type = framework.reviews().get(form.type());
       assertEquals(type.referral().facts(), ids(form.facts()));
       assertEquals(
-          type.referral().asks().stream()
+          type.referral().questions().stream()
               .map(question -> question.field().id())
               .collect(Collectors.toSet()),
           ids(form.answers()));

@@ -86,7 +86,8 @@ public record RecoveryTool(RecoveryService recovery, String publicUrl, PrintStre
           .reasons()
           .forEach(
               reason ->
-                  out.println("  " + reason.says() + reason.remedy().map(" "::concat).orElse("")));
+                  out.println(
+                      "  " + reason.message() + reason.remedy().map(" "::concat).orElse("")));
     } else {
       out.println("  This database has no such partnership.");
     }
@@ -103,7 +104,7 @@ public record RecoveryTool(RecoveryService recovery, String publicUrl, PrintStre
       AccountRequest request = waiting.request();
       out.println(
           "Request "
-              + request.place()
+              + request.sequence()
               + ": account "
               + request.account()
               + ", "

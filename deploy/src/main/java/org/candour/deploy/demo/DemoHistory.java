@@ -92,14 +92,14 @@ public class DemoHistory {
               Outcome<ImportResult> outcome =
                   casework
                       .history()
-                      .importer(manager.who(), contents)
+                      .importer(manager.user(), contents)
                       .orElseThrow()
                       .confirm(file, ImportChoices.NONE);
               DemoScriptRunner.requireSuccess(outcome);
               ImportPreview<?> preview = ((Outcome.Done<ImportResult>) outcome).result().preview();
               if (preview.leftOut().size() > 1) { // the headings
                 throw new IllegalStateException(
-                    manager.who().partnership() + ": " + preview.leftOut());
+                    manager.user().partnership() + ": " + preview.leftOut());
               }
             });
   }

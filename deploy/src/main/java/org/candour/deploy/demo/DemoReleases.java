@@ -30,7 +30,7 @@ public record DemoReleases(PublicationService publications, PublicPageService pu
     if (line.has("title")) {
       release.offered().stream()
           .limit(1)
-          .forEach(file -> line.putArray("files").addObject().put("place", file.file().place()));
+          .forEach(file -> line.putArray("files").addObject().put("place", file.file().sequence()));
     } else {
       release.status().draft().ifPresent(draft -> line.put("draft", draft.number()));
     }

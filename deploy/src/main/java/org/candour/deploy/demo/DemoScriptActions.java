@@ -193,7 +193,7 @@ record DemoScriptActions(Casework casework, DemoDocuments files, Framework frame
     return view(user, of)
         .sent()
         .orElseThrow(() -> new IllegalStateException("these minutes were not sent"))
-        .place();
+        .sequence();
   }
 
   private MinutesView view(TenantUser user, PackTarget.OfMeeting of) {

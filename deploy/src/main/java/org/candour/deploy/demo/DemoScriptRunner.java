@@ -94,7 +94,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
 
   private static String errorMessage(RuntimeException e) {
     return e instanceof org.candour.api.common.json.InvalidRequestException invalid
-        ? invalid.reasons().stream().map(Reason::says).collect(Collectors.joining(" "))
+        ? invalid.reasons().stream().map(Reason::message).collect(Collectors.joining(" "))
         : String.valueOf(e.getMessage());
   }
 
@@ -170,7 +170,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
               .view(user, reference())
               .flatMap(all -> all.find(review, document))
               .orElseThrow();
-      line.put("comment", view.comments().get(line.path("comment").asInt() - 1).entry().place());
+      line.put("comment", view.comments().get(line.path("comment").asInt() - 1).entry().sequence());
     }
     JsonRequest json = JsonRequest.of(line);
     CommentCommand command = CommentCommandParser.read(json, review, document);
@@ -187,7 +187,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     before.candidates().stream()
         .filter(candidate -> candidate.name().equals(line.path("candidate").asText()))
         .findFirst()
-        .ifPresent(candidate -> line.put("candidate", candidate.place()));
+        .ifPresent(candidate -> line.put("candidate", candidate.sequence()));
     if (line.path("do").asText().equals("reply-as-reviewer")) {
       line.put("request", before.unanswered().get(0).asked().place());
     }
@@ -307,7 +307,7 @@ final class DemoScriptRunner implements DemoScriptActions.ScriptContext {
     }
     if (outcome instanceof Outcome.Refused<T> refused) {
       throw new IllegalStateException(
-          refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" ")));
+          refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" ")));
     }
     throw new IllegalStateException(outcome.getClass().getSimpleName());
   }

@@ -192,7 +192,7 @@ public class DemoSeeder {
               + ", "
               + command
               + ": "
-              + refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" ")));
+              + refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" ")));
     }
   }
 

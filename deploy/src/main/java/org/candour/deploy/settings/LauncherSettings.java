@@ -71,16 +71,16 @@ public final class LauncherSettings {
   }
 
   /** Reads an integer within the given inclusive bounds. */
-  public int number(String name, int otherwise, int least, int most) throws StartupException {
-    return number(name, "number", otherwise, least, most);
+  public int number(String name, int otherwise, int least, int maximum) throws StartupException {
+    return number(name, "number", otherwise, least, maximum);
   }
 
-  private int number(String name, String what, int otherwise, int least, int most)
+  private int number(String name, String what, int otherwise, int least, int maximum)
       throws StartupException {
     String value = find(name).orElse(Integer.toString(otherwise));
     if (!value.matches("[0-9]{1,5}")
         || Integer.parseInt(value) < least
-        || Integer.parseInt(value) > most) {
+        || Integer.parseInt(value) > maximum) {
       throw new StartupException(
           name
               + " must be a "
@@ -88,7 +88,7 @@ public final class LauncherSettings {
               + " from "
               + least
               + " to "
-              + most
+              + maximum
               + ". It is \""
               + value
               + "\".");

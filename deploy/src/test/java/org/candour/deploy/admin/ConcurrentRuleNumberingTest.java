@@ -43,13 +43,13 @@ class ConcurrentRuleNumberingTest {
         own, "stockport", "safeguarding-children-unit", "head-of-safeguarding");
   }
 
-  private static PolicyDraftCommand.ReviseDraft quorum(DraftView seen, String at, String says) {
+  private static PolicyDraftCommand.ReviseDraft quorum(DraftView seen, String at, String message) {
     Map<String, String> quorum =
         Map.of(
             "rule",
             "ST-A-12",
             "says",
-            says,
+            message,
             "cites",
             "Policy",
             "level",

@@ -75,24 +75,24 @@ class FutureVersionsTest {
     VersionView schools = schools(office);
     VersionView hospitals = office.approved(hospitals(office, schools.version()), MARCH);
 
-    List<InheritedChanges> before = office.versions().survivingChanges(office.who(ANN), schools);
+    List<InheritedChanges> before = office.versions().survivingChanges(office.user(ANN), schools);
     assertEquals(
         List.of(hospitals.version()), before.stream().map(InheritedChanges::version).toList());
-    assertEquals(Optional.empty(), office.versions().inheritedChanges(office.who(BEN), hospitals));
-    assertEquals(List.of(), office.versions().toLookAt(office.who(BEN)));
+    assertEquals(Optional.empty(), office.versions().inheritedChanges(office.user(BEN), hospitals));
+    assertEquals(List.of(), office.versions().toLookAt(office.user(BEN)));
 
     office.withdrawn(schools);
     InheritedChanges kept =
         office
             .versions()
-            .inheritedChanges(office.who(BEN), office.version(hospitals.version()))
+            .inheritedChanges(office.user(BEN), office.version(hospitals.version()))
             .orElseThrow();
     assertEquals(before, List.of(kept));
     assertEquals(1, kept.changes().size(), kept::toString);
     assertTrue(kept.changes().get(0).is().contains("All schools"), kept::toString);
-    assertEquals(List.of(kept), office.versions().toLookAt(office.who(BEN)), "who approved it");
-    assertEquals(List.of(), office.versions().toLookAt(office.who(CAT)), "who had no part in it");
-    assertEquals(List.of(), office.later(90).versions().toLookAt(office.who(BEN)), "in force");
+    assertEquals(List.of(kept), office.versions().toLookAt(office.user(BEN)), "who approved it");
+    assertEquals(List.of(), office.versions().toLookAt(office.user(CAT)), "who had no part in it");
+    assertEquals(List.of(), office.later(90).versions().toLookAt(office.user(BEN)), "in force");
   }
 
   @Test
@@ -107,16 +107,16 @@ class FutureVersionsTest {
     VersionView still = office.version(waits.version());
     assertEquals(office.inForce(), still.basedOn());
     assertEquals(2, differs(office, still).size(), "both come with it now");
-    assertTrue(office.versions().inheritedChanges(office.who(BEN), still).isPresent());
+    assertTrue(office.versions().inheritedChanges(office.user(BEN), still).isPresent());
     PolicyVersionCommand.ApproveVersion approve =
         new PolicyVersionCommand.ApproveVersion(still.version(), still.sha256());
-    assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).stands());
+    assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).status());
   }
 
   private static List<ChangedSentence> differs(PolicyEditingFixture office, VersionView version) {
     return office
         .versions()
-        .changes(office.who(BEN), version.basedOn(), version.policy().orElseThrow().text());
+        .changes(office.user(BEN), version.basedOn(), version.policy().orElseThrow().text());
   }
 
   @Test
@@ -127,19 +127,19 @@ class FutureVersionsTest {
     assertFalse(draft.keepsWithdrawn());
 
     office.withdrawn(schools);
-    DraftView after = office.casework().drafts().open(office.who(ANN)).orElseThrow();
+    DraftView after = office.casework().drafts().open(office.user(ANN)).orElseThrow();
     assertTrue(after.keepsWithdrawn());
     assertFalse(after.newer());
-    assertEquals(2, office.versions().changes(office.who(ANN), after).size());
+    assertEquals(2, office.versions().changes(office.user(ANN), after).size());
     VersionView both = office.approved(after, MARCH);
     assertEquals(
-        Optional.empty(), office.versions().inheritedChanges(office.who(BEN), both), "meant so");
+        Optional.empty(), office.versions().inheritedChanges(office.user(BEN), both), "meant so");
 
     office.withdrawn(both);
     DraftView again = office.begun(both.version());
     assertEquals(office.inForce(), again.base());
     DraftView other = hospitals(office, schools.version());
-    assertEquals(2, office.versions().changes(office.who(ANN), other).size());
+    assertEquals(2, office.versions().changes(office.user(ANN), other).size());
   }
 
   @Test
@@ -155,7 +155,7 @@ class FutureVersionsTest {
     DraftView without =
         office.draft(ANN, new PolicyDraftCommand.UpdateDraft(again.draft().id(), Optional.empty()));
     assertFalse(without.keepsWithdrawn());
-    List<String> is = now(office.versions().changes(office.who(ANN), without));
+    List<String> is = now(office.versions().changes(office.user(ANN), without));
     assertEquals(1, is.size(), is::toString);
     assertTrue(is.get(0).contains("Hospital trusts"), is::toString);
   }
@@ -212,8 +212,8 @@ class FutureVersionsTest {
 
     VersionView second = done(office.sent(office.renamed(), FEBRUARY));
     assertEquals(first.version(), second.version());
-    assertTrue(office.versions().find(office.who(BEN), second.version()).orElseThrow().approves());
-    assertEquals(Status.SCHEDULED, done(office.version(BEN, approval(second))).stands());
+    assertTrue(office.versions().find(office.user(BEN), second.version()).orElseThrow().approves());
+    assertEquals(Status.SCHEDULED, done(office.version(BEN, approval(second))).status());
   }
 
   /** Returns the emails sent a few minutes later, as text by recipient. */
@@ -224,9 +224,9 @@ class FutureVersionsTest {
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(office.now().plus(Duration.ofMinutes(5))));
     Map<String, String> mails = new TreeMap<>();
-    for (Optional<RenderedMail> next = outbox.next(office.p());
+    for (Optional<RenderedMail> next = outbox.next(office.partnership());
         next.isPresent();
-        next = outbox.next(office.p())) {
+        next = outbox.next(office.partnership())) {
       mails.put(next.get().person().value(), next.get().items().toString());
       outbox.markSent(next.get());
     }
@@ -242,7 +242,7 @@ class FutureVersionsTest {
               for (PersonId person : List.of(ANN, BEN, CAT)) {
                 Optional<String> address = Optional.of(person.value() + "@example.org");
                 tx.appointments()
-                    .upsertPerson(office.p(), new PersonRow(person, "Somebody", address));
+                    .upsertPerson(office.partnership(), new PersonRow(person, "Somebody", address));
               }
               return office;
             });

@@ -51,16 +51,16 @@ class NewerVersionTest {
     PolicyEditingFixture kent =
         PolicyEditingFixture.open(own, "kent", "county-council", "partnership-manager");
 
-    assertThat(kent.inForce()).isEqualTo(BundledFrameworks.newestVersion(kent.p()));
+    assertThat(kent.inForce()).isEqualTo(BundledFrameworks.newestVersion(kent.partnership()));
     assertThat(offer(kent, ANN)).isEmpty();
-    assertThat(begin(kent, ANN, BundledFrameworks.newestVersion(kent.p())))
+    assertThat(begin(kent, ANN, BundledFrameworks.newestVersion(kent.partnership())))
         .isInstanceOf(Outcome.Refused.class);
   }
 
   @Test
   void is_offered_after_an_upgrade_and_takes_effect_only_once_approved() {
     PolicyEditingFixture dudley = openedOn(3, "dudley", "dudley-council", "business-manager");
-    int newest = BundledFrameworks.newestVersion(dudley.p());
+    int newest = BundledFrameworks.newestVersion(dudley.partnership());
     List<StoredFramework> before = published(dudley);
 
     new PartnershipProvisioner(own.store(), TEXTS, InstantSource.fixed(TODAY)).upgrade();
@@ -93,7 +93,7 @@ class NewerVersionTest {
 
     DraftView draft =
         PolicyEditingFixture.done(
-            begin(stockport, BEN, BundledFrameworks.newestVersion(stockport.p())));
+            begin(stockport, BEN, BundledFrameworks.newestVersion(stockport.partnership())));
 
     assertThat(draft.base()).isEqualTo(renamed.version());
     assertThat(draft.policy().text()).contains("name: New ", "takes: chronology");
@@ -118,7 +118,7 @@ class NewerVersionTest {
   }
 
   private static Optional<Offer> offer(PolicyEditingFixture office, PersonId person) {
-    return office.casework().policyUpdates().offer(office.who(person));
+    return office.casework().policyUpdates().offer(office.user(person));
   }
 
   private static Outcome<DraftView> begin(
@@ -127,12 +127,12 @@ class NewerVersionTest {
         .casework()
         .drafts()
         .execute(
-            office.who(person),
+            office.user(person),
             new PolicyDraftCommand.BeginWithBundledVersion(version),
             CommandOptions.now());
   }
 
   private static List<StoredFramework> published(PolicyEditingFixture office) {
-    return own.store().inTransaction(tx -> tx.partnerships().frameworks(office.p()));
+    return own.store().inTransaction(tx -> tx.partnerships().frameworks(office.partnership()));
   }
 }

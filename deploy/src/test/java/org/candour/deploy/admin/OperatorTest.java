@@ -187,7 +187,7 @@ class OperatorTest {
     try {
       List<Callable<Standing>> all =
           List.of("a", "b", "c", "d").stream()
-              .<Callable<Standing>>map(who -> () -> join(link, new PersonId(who), NOW))
+              .<Callable<Standing>>map(person -> () -> join(link, new PersonId(person), NOW))
               .collect(Collectors.toList());
       int in = 0;
       for (Future<Standing> future : together.invokeAll(all)) {

@@ -165,14 +165,14 @@ class OrdinaryBusinessTest {
           casework
               .people()
               .execute(
-                  who("clerk"),
+                  user("clerk"),
                   new PersonCommand.NamePerson(holder.person(), holder.name()),
                   CommandOptions.now()));
       done(
           casework
               .people()
               .execute(
-                  who("clerk"), holder.toCommand(LondonTime.dayOf(now)), CommandOptions.now()));
+                  user("clerk"), holder.toCommand(LondonTime.dayOf(now)), CommandOptions.now()));
     }
   }
 
@@ -195,8 +195,8 @@ class OrdinaryBusinessTest {
         .containsSubsequence(
             "Progress against the plan", "Latest strategic assessment", "Domestic homicide reviews")
         .doesNotContain("Agreement of the plan", "Domestic homicide review to be reported");
-    assertThat(casework.business().view(who("contact"), CSP, meeting)).isEmpty();
-    assertThat(casework.meetings().view(who("clerk"), CSP, meeting).orElseThrow().maySit())
+    assertThat(casework.business().view(user("contact"), CSP, meeting)).isEmpty();
+    assertThat(casework.meetings().view(user("clerk"), CSP, meeting).orElseThrow().maySit())
         .filteredOn(person -> !person.seats().isEmpty())
         .hasSize(6);
   }
@@ -269,7 +269,8 @@ class OrdinaryBusinessTest {
   void a_vote_is_flagged_if_a_later_interest_undermines_it_and_can_be_withdrawn() {
     String item = add("Grant", FINANCIAL);
     hold(VOTERS);
-    long place = item(done(move(item, AYE, AYE, AYE, AYE, AYE)), item).motions().get(0).place();
+    long sequence =
+        item(done(move(item, AYE, AYE, AYE, AYE, AYE)), item).motions().get(0).sequence();
     assertThat(item(view(), item).motions().get(0).caveats()).isEmpty();
 
     done(by("clerk", new BusinessCommand.DeclareItemInterest(item, new PersonId("fire"))));
@@ -278,7 +279,7 @@ class OrdinaryBusinessTest {
         .asString()
         .contains("no longer support");
     assertThat(
-            item(done(by("clerk", new BusinessCommand.WithdrawBusinessEntry(place))), item)
+            item(done(by("clerk", new BusinessCommand.WithdrawBusinessEntry(sequence))), item)
                 .status())
         .isEmpty();
     assertThat(minutes()).contains("has been withdrawn");
@@ -306,17 +307,17 @@ class OrdinaryBusinessTest {
         casework
             .meetings()
             .execute(
-                who("clerk"),
+                user("clerk"),
                 CSP,
                 cancelled,
                 new ScheduleCommand.CallOffMeeting("Snow."),
                 CommandOptions.now()));
 
     assertThat(item(view(), item).origin()).startsWith("Carried over from");
-    assertThat(files.list(who("health"), papers(item)).orElseThrow().files())
+    assertThat(files.list(user("health"), papers(item)).orElseThrow().files())
         .extracting(FileView::name)
         .containsExactly("Survey.txt");
-    assertThat(files.list(who("contact"), papers(item))).isEmpty();
+    assertThat(files.list(user("contact"), papers(item))).isEmpty();
     assertThat(attach("contact", item, "Other.txt")).isInstanceOf(Outcome.NotFound.class);
   }
 
@@ -339,13 +340,14 @@ class OrdinaryBusinessTest {
     BusinessCommand.AddItem need =
         new BusinessCommand.AddItem(
             "Training on neglect", "", Optional.empty(), false, "", Optional.empty());
-    done(casework.business().raise(who("reviewer"), "mktsp", need, CommandOptions.now()));
+    done(casework.business().raise(user("reviewer"), "mktsp", need, CommandOptions.now()));
     assertThat(
-            refused(casework.business().raise(who("contact"), "mktsp", need, CommandOptions.now())))
+            refused(
+                casework.business().raise(user("contact"), "mktsp", need, CommandOptions.now())))
         .contains("Only members");
 
     BusinessView board =
-        casework.business().view(who("clerk"), "mktsp", book("mktsp", "12-01")).orElseThrow();
+        casework.business().view(user("clerk"), "mktsp", book("mktsp", "12-01")).orElseThrow();
     assertThat(titles(board))
         .containsSubsequence("Training and workforce", "Exploitation", "Training on neglect");
     assertThat(board.items())
@@ -362,7 +364,7 @@ class OrdinaryBusinessTest {
                 casework
                     .business()
                     .execute(
-                        who("clerk"),
+                        user("clerk"),
                         "mktsp",
                         board.meeting().meeting(),
                         remove,
@@ -419,24 +421,24 @@ class OrdinaryBusinessTest {
         casework
             .access()
             .execute(
-                who("clerk"),
+                user("clerk"),
                 reference,
                 new AccessCommand.DeclareConflict(new PersonId("fire"), "A neighbour."),
                 CommandOptions.now()));
-    assertThat(titles(casework.business().view(who("health"), CSP, meeting).orElseThrow()))
+    assertThat(titles(casework.business().view(user("health"), CSP, meeting).orElseThrow()))
         .contains("Case: " + reference);
-    assertThat(casework.cases().view(who("health"), reference)).isEmpty();
-    assertThat(casework.business().view(who("fire"), CSP, meeting).orElseThrow().hidden())
+    assertThat(casework.cases().view(user("health"), reference)).isEmpty();
+    assertThat(casework.business().view(user("fire"), CSP, meeting).orElseThrow().hidden())
         .isEqualTo(1);
   }
 
   @Test
   void a_question_must_arrive_before_the_start_and_a_stream_must_be_https() {
-    long place =
+    long sequence =
         done(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "Why?")))
             .questions()
             .get(0)
-            .place();
+            .sequence();
     assertThat(refused(by("clerk", new BusinessCommand.SetStream("http://video.example.org"))))
         .contains("https://");
     assertThat(
@@ -446,9 +448,9 @@ class OrdinaryBusinessTest {
 
     assertThat(refused(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "And?"))))
         .contains("before the meeting starts");
-    done(by("clerk", new BusinessCommand.AnswerQuestion(place, "Because.")));
+    done(by("clerk", new BusinessCommand.AnswerQuestion(sequence, "Because.")));
     assertThat(minutes()).contains("Question from Pat Orr", "Response: Because.");
-    assertThat(casework.lists().search(who("clerk"), "Pat Orr", 1).meetings().rows())
+    assertThat(casework.lists().search(user("clerk"), "Pat Orr", 1).meetings().rows())
         .extracting(SearchResults.MeetingMatch::meeting)
         .contains(meeting);
   }
@@ -476,7 +478,7 @@ class OrdinaryBusinessTest {
     assertThat(actions)
         .extracting(BusinessView.Action::action)
         .containsExactly("action-1", "action-2");
-    assertThat(casework.actions().ofCase(who("health"), actions.get(0).reference())).hasSize(2);
+    assertThat(casework.actions().ofCase(user("health"), actions.get(0).reference())).hasSize(2);
     assertThat(minutes()).contains("Write a plan.");
   }
 
@@ -493,8 +495,8 @@ class OrdinaryBusinessTest {
                 secret, "Operation", "", Optional.empty(), false, "Crime.")));
     done(by("clerk", new BusinessCommand.RecordQuestion("Pat Orr", "Why wardens?")));
     String id =
-        casework.business().preview(who("clerk"), CSP, meeting).orElseThrow().release().id();
-    done(publicPage.turn(who("clerk"), true));
+        casework.business().preview(user("clerk"), CSP, meeting).orElseThrow().release().id();
+    done(publicPage.turn(user("clerk"), true));
     assertThat(publicPage.release(MK, id).orElseThrow().releases()).isEmpty();
     assertThat(refused(publish("chair", Strictness.PARTIAL))).contains("Only the business unit");
 
@@ -516,7 +518,7 @@ class OrdinaryBusinessTest {
       String tag =
           casework
               .minutes()
-              .view(who("clerk"), CSP, meeting, Optional.empty())
+              .view(user("clerk"), CSP, meeting, Optional.empty())
               .orElseThrow()
               .part(item)
               .orElseThrow()
@@ -530,7 +532,7 @@ class OrdinaryBusinessTest {
         minute("clerk", new MinutesCommand.SendMinutes(Optional.empty()))
             .sent()
             .orElseThrow()
-            .place();
+            .sequence();
     done(publish("clerk", Strictness.PARTIAL));
     assertThat(published(id).summary()).doesNotContain("lively", "Motion");
     minute("chair", new MinutesCommand.AnswerMinutes(sent, true, ""));
@@ -556,7 +558,7 @@ class OrdinaryBusinessTest {
     MinutesView confirmed =
         minute(
             "chair",
-            new MinutesCommand.AnswerMinutes(draft.sent().orElseThrow().place(), true, ""));
+            new MinutesCommand.AnswerMinutes(draft.sent().orElseThrow().sequence(), true, ""));
 
     assertThat(confirmed.parts().stream().map(MinutesPart::title))
         .contains("Domestic homicide reviews")
@@ -599,7 +601,7 @@ class OrdinaryBusinessTest {
         casework
             .actions()
             .report(
-                who("clerk"),
+                user("clerk"),
                 reference,
                 new ActionReportCommand.ReportAction(
                     "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "Done."),
@@ -617,18 +619,18 @@ class OrdinaryBusinessTest {
         .extracting(UpcomingBusiness.Line::title)
         .containsExactly("Practice unchanged after recommendation 1");
 
-    CaseView view = casework.cases().view(who("clerk"), reference).orElseThrow();
+    CaseView view = casework.cases().view(user("clerk"), reference).orElseThrow();
     assertThat(view.history())
         .flatExtracting(entry -> entry.verdict().marks())
         .extracting(EntryFlag::says)
         .contains("Signed off by the person who recorded the last update.");
-    long check = view.history().get(view.history().size() - 1).place();
+    long check = view.history().get(view.history().size() - 1).sequence();
     assertThat(view.history().toString()).contains("No calls.");
     done(
         casework
             .cases()
             .execute(
-                who("clerk"),
+                user("clerk"),
                 reference,
                 new ErasureCommand.Erase(
                     List.of(
@@ -636,7 +638,7 @@ class OrdinaryBusinessTest {
                             check, ActionPlanEvent.ImpactChecked.EVIDENCE)),
                     "It names a family."),
                 CommandOptions.now().withVersionTag(view.tag())));
-    CaseView erased = casework.cases().view(who("clerk"), reference).orElseThrow();
+    CaseView erased = casework.cases().view(user("clerk"), reference).orElseThrow();
     assertThat(erased.history().toString()).doesNotContain("No calls.");
     assertThat(erased.assessment().plan().toString())
         .contains("UNCHANGED")
@@ -644,7 +646,7 @@ class OrdinaryBusinessTest {
   }
 
   private MeetingPublisher publisher(String person) {
-    return publications.ofMeeting(who(person), CSP, meeting);
+    return publications.ofMeeting(user(person), CSP, meeting);
   }
 
   private Outcome<BusinessView> submit(String checker, String reason) {
@@ -694,12 +696,12 @@ class OrdinaryBusinessTest {
   }
 
   private static void onCase(String reference, CaseCommand command) {
-    done(casework.cases().execute(who("clerk"), reference, command, CommandOptions.now()));
+    done(casework.cases().execute(user("clerk"), reference, command, CommandOptions.now()));
   }
 
   private MinutesView minute(String person, MinutesCommand command) {
     return done(
-        casework.minutes().execute(who(person), CSP, meeting, command, CommandOptions.now()));
+        casework.minutes().execute(user(person), CSP, meeting, command, CommandOptions.now()));
   }
 
   private static ReleaseRow published(String id) {
@@ -735,7 +737,7 @@ class OrdinaryBusinessTest {
     return done(casework
             .cases()
             .refer(
-                who("clerk"),
+                user("clerk"),
                 new ReferralCommand.Refer("child-rapid-review", "mkcc", facts, answers),
                 CommandOptions.now()))
         .reference();
@@ -756,7 +758,7 @@ class OrdinaryBusinessTest {
         Map.of());
   }
 
-  private static TenantUser who(String person) {
+  private static TenantUser user(String person) {
     return new TenantUser(MK, new PersonId(person));
   }
 
@@ -768,7 +770,7 @@ class OrdinaryBusinessTest {
     return done(casework
             .meetings()
             .call(
-                who("clerk"),
+                user("clerk"),
                 body,
                 new AtInstant(at(day)),
                 MeetingMode.IN_ROOM,
@@ -793,7 +795,7 @@ class OrdinaryBusinessTest {
   }
 
   private void attend(MeetingCommand command) {
-    done(casework.meetings().execute(who("clerk"), CSP, meeting, command, CommandOptions.now()));
+    done(casework.meetings().execute(user("clerk"), CSP, meeting, command, CommandOptions.now()));
   }
 
   private String add(String title, Optional<String> business) {
@@ -829,28 +831,28 @@ class OrdinaryBusinessTest {
 
   private Outcome<FileView> attach(String person, String item, String name) throws IOException {
     return files.attach(
-        who(person),
+        user(person),
         papers(item),
         new IncomingFile(name, new ByteArrayInputStream(name.getBytes(StandardCharsets.UTF_8))),
         CommandOptions.now());
   }
 
   private Outcome<BusinessView> by(String person, BusinessCommand command) {
-    return casework.business().execute(who(person), CSP, meeting, command, CommandOptions.now());
+    return casework.business().execute(user(person), CSP, meeting, command, CommandOptions.now());
   }
 
   private BusinessView view() {
-    return casework.business().view(who("clerk"), CSP, meeting).orElseThrow();
+    return casework.business().view(user("clerk"), CSP, meeting).orElseThrow();
   }
 
   private static List<UpcomingBusiness.Line> upcoming(String person, String body) {
-    return casework.business().upcoming(who(person), body).orElseThrow().items();
+    return casework.business().upcoming(user(person), body).orElseThrow().items();
   }
 
   private String minutes() {
     return MinutesPaper.of(
-            casework.minutes().view(who("clerk"), CSP, meeting, Optional.empty()).orElseThrow())
-        .says()
+            casework.minutes().view(user("clerk"), CSP, meeting, Optional.empty()).orElseThrow())
+        .passages()
         .toString();
   }
 
@@ -872,6 +874,6 @@ class OrdinaryBusinessTest {
   private static String refused(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
     return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 }

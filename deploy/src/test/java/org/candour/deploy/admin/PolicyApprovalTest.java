@@ -62,8 +62,8 @@ class PolicyApprovalTest {
     DraftView draft = office.renamed();
     assertFalse(draft.newest().changes().isEmpty(), "told in sentences");
     VersionView waits = done(office.sent(draft, TOMORROW));
-    assertEquals(Status.WAITS, waits.stands());
-    assertEquals(Optional.empty(), office.versions().noApproverAdvice(office.who(ANN), waits));
+    assertEquals(Status.WAITS, waits.status());
+    assertEquals(Optional.empty(), office.versions().noApproverAdvice(office.user(ANN), waits));
 
     PolicyVersionCommand.ApproveVersion approve =
         new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256());
@@ -74,13 +74,13 @@ class PolicyApprovalTest {
             office.version(BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), "00ff")));
     assertTrue(other.contains("not the text that was sent"), other);
 
-    assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).stands());
+    assertEquals(Status.SCHEDULED, done(office.version(BEN, approve)).status());
     assertEquals(waits.version() - 1, office.inForce(), "nothing changes before its day");
     assertEquals(waits.version(), office.later(1).inForce());
     VersionView published = office.later(1).version(waits.version());
     assertEquals(waits.policy(), published.policy(), "exactly that text");
     PeopleHistory history =
-        office.casework().auditTrail().ofPartnership(office.who(ANN)).orElseThrow();
+        office.casework().auditTrail().ofPartnership(office.user(ANN)).orElseThrow();
     List<String> titles =
         history.entries().stream().map(entry -> history.entryFormatter().title(entry)).toList();
     assertTrue(titles.get(titles.size() - 1).endsWith("approved and published"), titles::toString);
@@ -91,7 +91,7 @@ class PolicyApprovalTest {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "first-day");
     LocalDate today = LondonTime.dayOf(office.now());
 
-    assertEquals(Status.IN_FORCE, office.approved(office.renamed(), today).stands());
+    assertEquals(Status.IN_FORCE, office.approved(office.renamed(), today).status());
     VersionView third = office.approved(office.renamed(), today);
     assertEquals(3, office.inForce());
     assertEquals(2, third.basedOn());
@@ -102,7 +102,7 @@ class PolicyApprovalTest {
             .casework()
             .cases()
             .refer(
-                office.who(ANN),
+                office.user(ANN),
                 new ReferralCommand.Refer(
                     "rapid-review",
                     "council",
@@ -114,7 +114,7 @@ class PolicyApprovalTest {
             office.version(
                 BEN, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
     assertTrue(late.contains("must be tomorrow or later"), late);
-    assertEquals(today.plusDays(1), office.versions().earliestStart(office.who(ANN)));
+    assertEquals(today.plusDays(1), office.versions().earliestStart(office.user(ANN)));
   }
 
   @Test
@@ -138,7 +138,7 @@ class PolicyApprovalTest {
 
     PolicyVersionCommand.WithdrawVersion withdraw =
         new PolicyVersionCommand.WithdrawVersion(first.version(), "Too soon.");
-    assertEquals(Status.WITHDRAWN, done(office.version(BEN, withdraw)).stands());
+    assertEquals(Status.WITHDRAWN, done(office.version(BEN, withdraw)).status());
     assertEquals(first.version() - 1, office.later(60).inForce(), "it never takes effect");
     VersionView next = done(office.sent(second, LocalDate.of(2027, 2, 1)));
     assertEquals(first.version() + 1, next.version(), "a number is not given twice");
@@ -146,13 +146,13 @@ class PolicyApprovalTest {
     PolicyVersionCommand.ReturnVersion back =
         new PolicyVersionCommand.ReturnVersion(
             next.version(), next.sha256(), "The name is too long.");
-    assertEquals(Status.RETURNED, done(office.version(BEN, back)).stands());
-    DraftView open = office.casework().drafts().open(office.who(ANN)).orElseThrow();
+    assertEquals(Status.RETURNED, done(office.version(BEN, back)).status());
+    DraftView open = office.casework().drafts().open(office.user(ANN)).orElseThrow();
     assertEquals(DraftRow.State.OPEN, open.draft().state());
     assertEquals(
         List.of("The name is too long."),
         open.returned().stream()
-            .map(entry -> entry.what().answers().get("reason").open().words())
+            .map(entry -> entry.event().answers().get("reason").open().displayText())
             .toList());
 
     DraftView urgent =
@@ -185,15 +185,15 @@ class PolicyApprovalTest {
   void with_a_flag_if_the_approver_has_the_same_name_as_an_author() {
     PolicyEditingFixture office = PolicyEditingFixture.begun(own, "hartshire");
     PersonCommand.NamePerson same = new PersonCommand.NamePerson(CAT, "Ann Carter");
-    done(office.casework().people().execute(office.who(ANN), same, CommandOptions.now()));
+    done(office.casework().people().execute(office.user(ANN), same, CommandOptions.now()));
     VersionView waits = done(office.sent(office.renamed(), TOMORROW));
     List<String> before =
-        office.versions().find(office.who(CAT), waits.version()).orElseThrow().noted();
+        office.versions().find(office.user(CAT), waits.version()).orElseThrow().noted();
     assertTrue(
         before.get(0).startsWith("A person with the same name edited this version"),
         before::toString);
     assertEquals(
-        List.of(), office.versions().find(office.who(BEN), waits.version()).orElseThrow().noted());
+        List.of(), office.versions().find(office.user(BEN), waits.version()).orElseThrow().noted());
     done(
         office.version(
             CAT, new PolicyVersionCommand.ApproveVersion(waits.version(), waits.sha256())));
@@ -208,8 +208,8 @@ class PolicyApprovalTest {
       draft = office.changed(person, draft, PolicyEditingFixture.FIRST_NAME, "$1More $2");
     }
     VersionView waits = done(office.sent(draft, TOMORROW));
-    String says = office.versions().noApproverAdvice(office.who(ANN), waits).orElseThrow();
-    assertTrue(says.contains("Add another person to the business unit to approve it."), says);
+    String message = office.versions().noApproverAdvice(office.user(ANN), waits).orElseThrow();
+    assertTrue(message.contains("Add another person to the business unit to approve it."), message);
   }
 
   @Test
@@ -233,16 +233,17 @@ class PolicyApprovalTest {
   void from_a_template_and_compared_with_it() {
     PolicyEditingFixture office =
         PolicyEditingFixture.open(own, "mk-together", "mkcc", "mk-together-team");
-    List<TemplateView> templates = office.casework().templates().all(office.who(ANN));
+    List<TemplateView> templates = office.casework().templates().all(office.user(ANN));
     assertEquals(InstallationFixture.TEXTS.templates().size(), templates.size());
     TemplateView first = templates.get(0);
     DraftView begun = office.begun(new PolicyDraftCommand.BeginWithTemplate(first.id()));
     assertEquals(first.policy(), begun.policy());
     assertEquals(List.of(), office.casework().versions().between(first.policy(), begun.policy()));
     assertFalse(
-        office.casework().versions().changes(office.who(ANN), begun).isEmpty(),
+        office.casework().versions().changes(office.user(ANN), begun).isEmpty(),
         "told against the version in force");
-    assertEquals(List.of(), office.casework().versions().validate(office.who(ANN), begun.policy()));
+    assertEquals(
+        List.of(), office.casework().versions().validate(office.user(ANN), begun.policy()));
   }
 
   @Test
@@ -253,12 +254,13 @@ class PolicyApprovalTest {
     done(
         office.version(
             BEN, new PolicyVersionCommand.ApproveVersion(later.version(), later.sha256())));
-    assertEquals(List.of(), office.casework().versions().revertingVersions(office.who(ANN), later));
+    assertEquals(
+        List.of(), office.casework().versions().revertingVersions(office.user(ANN), later));
 
     DraftView urgent = office.renamed();
     assertEquals(
         List.of(),
-        office.casework().versions().revertingVersions(office.who(ANN), urgent),
+        office.casework().versions().revertingVersions(office.user(ANN), urgent),
         "the later version has the same change");
     urgent =
         office.draft(
@@ -270,7 +272,7 @@ class PolicyApprovalTest {
                 urgent.policy().examples()));
     VersionView waits = done(office.sent(urgent, TOMORROW));
     List<RevertingVersion> undoing =
-        office.casework().versions().revertingVersions(office.who(BEN), waits);
+        office.casework().versions().revertingVersions(office.user(BEN), waits);
     assertEquals(
         List.of(later.version()), undoing.stream().map(RevertingVersion::version).toList());
     assertFalse(undoing.get(0).changes().isEmpty());
@@ -284,7 +286,7 @@ class PolicyApprovalTest {
         office
             .casework()
             .partnerships()
-            .caller(office.who(ANN))
+            .caller(office.user(ANN))
             .orElseThrow()
             .framework()
             .rules()
@@ -296,10 +298,10 @@ class PolicyApprovalTest {
     done(office.version(ANN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
     done(office.version(BEN, new PolicyVersionCommand.ConfirmReading(read.id().value())));
     PeopleHistory history =
-        office.casework().auditTrail().ofPartnership(office.who(ANN)).orElseThrow();
+        office.casework().auditTrail().ofPartnership(office.user(ANN)).orElseThrow();
     List<String> by =
         history.entries().stream()
-            .filter(entry -> entry.what() instanceof PolicyEvent.ReadingConfirmed)
+            .filter(entry -> entry.event() instanceof PolicyEvent.ReadingConfirmed)
             .map(entry -> entry.metadata().by().person().value())
             .toList();
     assertEquals(List.of("ann"), by);

@@ -30,7 +30,7 @@ import org.candour.proof.ByteString;
 /**
  * Test fixture: one partnership on one day, with the business unit members who change its policy.
  */
-record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant now) {
+record PolicyEditingFixture(InstallationFixture own, PartnershipId partnership, Instant now) {
   static final Instant TODAY = Instant.parse("2026-12-21T10:00:00Z");
 
   /** The name of the first organisation, on which no example depends. */
@@ -48,9 +48,9 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
     PartnershipProvisioner provisioner =
         new PartnershipProvisioner(
             own.store(), InstallationFixture.TEXTS, InstantSource.fixed(office.now()));
-    provisioner.open(office.p());
+    provisioner.open(office.partnership());
     provisioner.appoint(
-        office.p(),
+        office.partnership(),
         List.of(
             InitialAppointment.ofPost(ANN, "Ann Carter", agency, post),
             InitialAppointment.ofPost(BEN, "Ben Ode", agency, post)));
@@ -65,12 +65,12 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
     ByteString text =
         InstallationFixture.TEXTS.begun(
             "children",
-            new TemplateParameters(office.p(), "Northshire", "england-and-wales", today));
+            new TemplateParameters(office.partnership(), "Northshire", "england-and-wales", today));
     Framework first = InstallationFixture.TEXTS.framework(text);
     own.store()
         .inTransaction(
             tx -> {
-              TenantProvisioner.open(tx, office.p(), first, text, TODAY);
+              TenantProvisioner.open(tx, office.partnership(), first, text, TODAY);
               return first;
             });
     new InitialAppointmentService(
@@ -78,7 +78,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
             new ReferenceDataCache(InstallationFixture.TEXTS),
             InstantSource.fixed(TODAY))
         .appoint(
-            office.p(),
+            office.partnership(),
             List.of(
                 manager(ANN, "Ann Carter", today),
                 manager(BEN, "Ben Ode", today),
@@ -92,7 +92,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
   }
 
   PolicyEditingFixture later(int days) {
-    return new PolicyEditingFixture(own, p, now.plus(Duration.ofDays(days)));
+    return new PolicyEditingFixture(own, partnership, now.plus(Duration.ofDays(days)));
   }
 
   Casework casework() {
@@ -103,31 +103,31 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
     return casework().versions();
   }
 
-  TenantUser who(PersonId person) {
-    return new TenantUser(p, person);
+  TenantUser user(PersonId person) {
+    return new TenantUser(partnership, person);
   }
 
   DraftView draft(PersonId person, PolicyDraftCommand command) {
-    return done(casework().drafts().execute(who(person), command, CommandOptions.now()));
+    return done(casework().drafts().execute(user(person), command, CommandOptions.now()));
   }
 
   Outcome<VersionView> version(PersonId person, PolicyVersionCommand command) {
-    return versions().execute(who(person), command, CommandOptions.now());
+    return versions().execute(user(person), command, CommandOptions.now());
   }
 
   VersionView version(int number) {
-    return versions().find(who(ANN), number).orElseThrow();
+    return versions().find(user(ANN), number).orElseThrow();
   }
 
   int inForce() {
-    return casework().partnerships().caller(who(ANN)).orElseThrow().framework().version();
+    return casework().partnerships().caller(user(ANN)).orElseThrow().framework().version();
   }
 
   /** Ann starts a draft and sets any other aside. */
   DraftView begun(PolicyDraftCommand begin) {
     casework()
         .drafts()
-        .open(who(ANN))
+        .open(user(ANN))
         .ifPresent(open -> draft(ANN, new PolicyDraftCommand.SetDraftAside(open.draft().id())));
     return draft(ANN, begin);
   }
@@ -185,7 +185,7 @@ record PolicyEditingFixture(InstallationFixture own, PartnershipId p, Instant no
 
   static String refused(Outcome<VersionView> outcome) {
     if (outcome instanceof Outcome.Refused<VersionView> refused) {
-      return refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+      return refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
     }
     throw new AssertionError(outcome);
   }

@@ -256,8 +256,8 @@ class RestoredDatabaseTest {
     CaseView view = from.at(DAY).cases().view(UNIT, reference).orElseThrow();
     List<ErasureCommand.Erase.Answer> names =
         view.history().stream()
-            .filter(e -> e.what().answers().containsKey("child-name"))
-            .map(e -> new ErasureCommand.Erase.Answer(e.place(), "child-name"))
+            .filter(e -> e.event().answers().containsKey("child-name"))
+            .map(e -> new ErasureCommand.Erase.Answer(e.sequence(), "child-name"))
             .toList();
     done(
         from.at(DAY)

@@ -211,9 +211,9 @@ class SandboxTest {
 
   private static DraftView draft(Caller caller, PolicyDraftCommand command) {
     Outcome<DraftView> saved =
-        own.at(NOW).drafts().execute(caller.who(), command, CommandOptions.now());
+        own.at(NOW).drafts().execute(caller.user(), command, CommandOptions.now());
     assertInstanceOf(Outcome.Done.class, saved, saved::toString);
-    return own.at(NOW).drafts().open(caller.who()).orElseThrow();
+    return own.at(NOW).drafts().open(caller.user()).orElseThrow();
   }
 
   private static DraftView written(Caller caller, DraftView draft, String text) {
@@ -244,7 +244,8 @@ class SandboxTest {
             .caller(new TenantUser(sandbox, state.plays().orElseThrow()))
             .orElseThrow();
     assertTrue(inside.inBusinessUnit(), "its creator is in its business unit");
-    String sandboxPolicy = own.at(NOW).partnerships().frameworks(inside.who()).get(0).text().utf8();
+    String sandboxPolicy =
+        own.at(NOW).partnerships().frameworks(inside.user()).get(0).text().utf8();
     assertEquals(
         named.replaceFirst("(?m)^partnership: .*$", "partnership: " + sandbox), sandboxPolicy);
     assertEquals("Tried in a sandbox", inside.framework().name());
@@ -255,7 +256,8 @@ class SandboxTest {
         assertInstanceOf(Outcome.Refused.class, refused, refused::toString).reasons().isEmpty());
     assertInstanceOf(Outcome.NotFound.class, sandboxing().begin(hannah, "none"));
     assertEquals(
-        Optional.of(sandbox), sandboxing().of(hannah.who().partnership()).map(SandboxRow::sandbox));
+        Optional.of(sandbox),
+        sandboxing().of(hannah.user().partnership()).map(SandboxRow::sandbox));
   }
 
   @Test
@@ -283,7 +285,7 @@ class SandboxTest {
     PartnershipId sandbox = done(sandboxing().begin(hannah));
     assertTrue(sandboxing().close(hannah));
     assertEquals(Optional.empty(), sandboxing().enter(sandbox, HANNAH));
-    assertEquals(Optional.empty(), sandboxing().of(hannah.who().partnership()));
+    assertEquals(Optional.empty(), sandboxing().of(hannah.user().partnership()));
     assertFalse(sandboxing().close(hannah), "there is none to close");
     assertNotEquals(sandbox, done(sandboxing().begin(hannah)));
   }

@@ -49,7 +49,7 @@ class StalePolicyFileTest {
         .casework()
         .drafts()
         .mergeImport(
-            office.who(ANN),
+            office.user(ANN),
             draft,
             policyText -> Optional.of(new PolicyText(file, policyText.examples())));
   }
@@ -103,12 +103,12 @@ class StalePolicyFileTest {
   }
 
   private static Optional<PolicyImportResult> pasted(
-      PolicyEditingFixture office, PersonId who, DraftView draft, String text) {
+      PolicyEditingFixture office, PersonId person, DraftView draft, String text) {
     return office
         .casework()
         .drafts()
         .mergeImport(
-            office.who(who),
+            office.user(person),
             draft,
             draft.draft().revision(),
             policyText -> Optional.of(new PolicyText(text, policyText.examples())));
@@ -128,8 +128,8 @@ class StalePolicyFileTest {
         new PolicyVersionCommand.ProposeText(
             file.replace(SCHOOLS, "All schools"), Optional.empty(), FEBRUARY, old, false);
     String sent = done(office.version(ANN, proposed)).policy().orElseThrow().text();
-    String says = InstallationFixture.TEXTS.framework(ByteString.utf8(sent)).changes();
-    assertTrue(says.startsWith("Changes in “"), says);
+    String message = InstallationFixture.TEXTS.framework(ByteString.utf8(sent)).changes();
+    assertTrue(message.startsWith("Changes in “"), message);
   }
 
   @Test
@@ -153,13 +153,13 @@ class StalePolicyFileTest {
     office.approved(office.changed(ANN, first, SCHOOLS, "All schools"), TOMORROW);
     PolicyEditingFixture later = office.later(7);
     DraftView open = later.begun(later.inForce());
-    int drafts = later.casework().drafts().all(later.who(ANN)).size();
+    int drafts = later.casework().drafts().all(later.user(ANN)).size();
 
     String why = refused(later.version(ANN, proposed(file, false)));
     assertTrue(why.contains("a later version says") && why.contains("All schools"), why);
     String broken = file.replaceFirst("who: [a-z-]+", "who: nobody-known");
     assertTrue(refused(later.version(ANN, proposed(broken, false))).contains("nobody known"));
-    assertEquals(drafts, later.casework().drafts().all(later.who(ANN)).size());
+    assertEquals(drafts, later.casework().drafts().all(later.user(ANN)).size());
 
     VersionView waits =
         done(later.version(ANN, proposed(file.replace("name: Hospitals", "name: Trusts"), false)));
@@ -167,7 +167,7 @@ class StalePolicyFileTest {
     assertTrue(text.contains("name: Trusts") && text.contains("All schools"), text);
     assertEquals(
         Optional.of(open.draft()),
-        later.casework().drafts().open(later.who(ANN)).map(DraftView::draft));
+        later.casework().drafts().open(later.user(ANN)).map(DraftView::draft));
     done(
         later.version(
             BEN,

@@ -323,10 +323,10 @@ class ApiIT {
             .expectStatus(200)
             .body()
             .path("tag"));
-    long place = audit.path("done").get(0).path("place").asLong();
+    long sequence = audit.path("done").get(0).path("place").asLong();
     String erase =
         "{'do': 'erase', 'values': [{'place': "
-            + place
+            + sequence
             + ", 'field': 'note'}], 'reason': 'It named a child.', 'confirm': 'cannot be undone'}";
     assertTrue(
         scrutineer.post(at, erase).expectStatus(403).reasons().contains("the business unit"));
@@ -335,7 +335,7 @@ class ApiIT {
     assertEquals("Erased", without.path("done").get(0).path("note").asText());
     assertTrue(
         team.post(at, erase).expectStatus(422).reasons().contains("has already been erased"));
-    String back = "{'do': 'take-back-duty', 'place': " + place + "}";
+    String back = "{'do': 'take-back-duty', 'place': " + sequence + "}";
     assertEquals(
         0, team.post(at, back).expectStatus(200).body().path("duties").get(0).path("done").size());
     scrutineer.post(MK + "/duties/no-such-duty/entries", request).expectStatus(404);
@@ -1173,15 +1173,15 @@ class ApiIT {
   void what_a_member_records_of_a_meeting_counts_once_it_is_confirmed() {
     String reference = dudleyCase();
     String meeting = meetingInDudley(reference);
-    String who = "{'do': 'arrive', 'person': '%s', 'as': '%s', 'mode': 'remote', 'seat': '%s'}";
+    String person = "{'do': 'arrive', 'person': '%s', 'as': '%s', 'mode': 'remote', 'seat': '%s'}";
     dudley
-        .post(meeting + "/entries", who.formatted("marie-lennox", "member", "local-authority"))
+        .post(meeting + "/entries", person.formatted("marie-lennox", "member", "local-authority"))
         .expectStatus(200);
     dudley
-        .post(meeting + "/entries", who.formatted("neil-carver", "deputy", "health"))
+        .post(meeting + "/entries", person.formatted("neil-carver", "deputy", "health"))
         .expectStatus(200);
     dudley
-        .post(meeting + "/entries", who.formatted("jo-stanton", "member", "police"))
+        .post(meeting + "/entries", person.formatted("jo-stanton", "member", "police"))
         .expectStatus(200);
     String item = dudley.get(meeting, "Meeting").body().at("/items/0/item").asText();
     TestApiClient police = as("jo-stanton");
@@ -1190,22 +1190,23 @@ class ApiIT {
     assertEquals("decision-made", recorded.path("kind").asText());
     assertFalse(recorded.path("effective").asBoolean(), recorded::toString);
     String entries = DUDLEY + "/cases/" + reference + "/entries";
-    String says =
+    String message =
         "{'do': 'answer-record', 'place': " + recorded.path("place").asLong() + ", 'answer': '%s'}";
     assertTrue(pendingConfirmation(dudley, reference).path("waits").asBoolean());
-    police.post(entries, says.formatted("confirmed")).expectStatus(403);
-    dudley.post(entries, says.formatted("right")).expectStatus(200);
+    police.post(entries, message.formatted("confirmed")).expectStatus(403);
+    dudley.post(entries, message.formatted("right")).expectStatus(200);
     assertEquals("confirmed", lastInDudley(reference).at("/what/answer").asText());
     TestApiClient council = as("marie-lennox");
     assertFalse(pendingConfirmation(council, reference).path("waits").asBoolean());
-    JsonNode disputed = council.post(entries, says.formatted("not-there")).expectStatus(200).body();
+    JsonNode disputed =
+        council.post(entries, message.formatted("not-there")).expectStatus(200).body();
     assertTrue(disputed.path("findings").toString().contains("did not attend"), disputed::toString);
     assertTrue(pendingConfirmation(council, reference).isMissingNode());
   }
 
   /** Returns this user's pending confirmation of a meeting record on this case. */
-  private static JsonNode pendingConfirmation(TestApiClient who, String reference) {
-    for (JsonNode confirmation : who.get(DUDLEY + "/work", "Work").body().path("toConfirm")) {
+  private static JsonNode pendingConfirmation(TestApiClient user, String reference) {
+    for (JsonNode confirmation : user.get(DUDLEY + "/work", "Work").body().path("toConfirm")) {
       if (confirmation.path("reference").asText().equals(reference)) {
         return confirmation;
       }
@@ -1223,9 +1224,10 @@ class ApiIT {
   void a_later_correction_of_a_meeting_needs_attention() {
     String reference = dudleyCase();
     String meeting = meetingInDudley(reference);
-    String who = "{'do': 'arrive', 'person': '%s', 'as': 'member', 'mode': 'remote', 'seat': '%s'}";
+    String person =
+        "{'do': 'arrive', 'person': '%s', 'as': 'member', 'mode': 'remote', 'seat': '%s'}";
     dudley
-        .post(meeting + "/entries", who.formatted("marie-lennox", "local-authority"))
+        .post(meeting + "/entries", person.formatted("marie-lennox", "local-authority"))
         .expectStatus(200);
     String item = dudley.get(meeting, "Meeting").body().at("/items/0/item").asText();
     decided(meeting, item);
@@ -1309,20 +1311,21 @@ class ApiIT {
   /**
    * Asserts that a user without access to the case gets the same response as for an unknown case.
    */
-  private void assertNotFound(TestApiClient who, String reference) {
+  private void assertNotFound(TestApiClient user, String reference) {
     for (String at : List.of("", "/journal", "/access", "/export")) {
-      JsonNode notFound = who.get(MK + "/cases/" + reference + at).expectStatus(404).body();
-      JsonNode nowhere = who.get(MK + "/cases/MK-1999-9999" + at).expectStatus(404).body();
+      JsonNode notFound = user.get(MK + "/cases/" + reference + at).expectStatus(404).body();
+      JsonNode nowhere = user.get(MK + "/cases/MK-1999-9999" + at).expectStatus(404).body();
       assertEquals(nowhere, notFound);
     }
     String fact = "{'do': 'record-facts', 'facts': {'died': true}}";
-    who.post(MK + "/cases/" + reference + "/entries", fact).expectStatus(404);
+    user.post(MK + "/cases/" + reference + "/entries", fact).expectStatus(404);
     String conflict = "{'do': 'declare-conflict', 'person': 'priya-nair'}";
-    who.post(MK + "/cases/" + reference + "/access/entries", conflict).expectStatus(404);
-    assertFalse(who.get(MK + "/cases?text=" + reference).whole().body().contains(reference));
+    user.post(MK + "/cases/" + reference + "/access/entries", conflict).expectStatus(404);
+    assertFalse(user.get(MK + "/cases?text=" + reference).whole().body().contains(reference));
     assertEquals(
-        0, who.get(MK + "/cases?text=" + reference).expectStatus(200).body().path("total").asInt());
-    assertFalse(who.get(MK + "/work").whole().body().contains(reference));
+        0,
+        user.get(MK + "/cases?text=" + reference).expectStatus(200).body().path("total").asInt());
+    assertFalse(user.get(MK + "/work").whole().body().contains(reference));
   }
 
   @Test
@@ -1454,8 +1457,8 @@ class ApiIT {
 
   private static final String ENTRIES = DUDLEY + "/people/entries";
 
-  private TestApiClient.ApiResponse people(TestApiClient who, String json, String... headers) {
-    return who.post(ENTRIES, json, headers);
+  private TestApiClient.ApiResponse people(TestApiClient user, String json, String... headers) {
+    return user.post(ENTRIES, json, headers);
   }
 
   /** Adds a fictional person who works for the police and returns the id of the appointment. */
@@ -1588,8 +1591,8 @@ class ApiIT {
     String sub = newSubject();
     worksForThePolice(sub);
     TestApiClient.ApiResponse seen = dudley.get(DUDLEY + "/people", "People");
-    long place = appointmentsOf(seen.body(), sub).path("place").asLong();
-    String withdrawal = "{'do':'withdraw-appointment','place':" + place + "}";
+    long sequence = appointmentsOf(seen.body(), sub).path("place").asLong();
+    String withdrawal = "{'do':'withdraw-appointment','place':" + sequence + "}";
     people(dudley, withdrawal).expectStatus(428);
     TestApiClient.ApiResponse changed =
         people(dudley, withdrawal, "If-Match", "\"0000\"").expectStatus(412);
@@ -1604,10 +1607,10 @@ class ApiIT {
     people(dudley, "{'do':'name-person','person':'" + sub + "','name':'Invented Gone'}")
         .expectStatus(200);
     JsonNode entries = dudley.get(DUDLEY + "/people/journal", "PeopleJournal").body();
-    long place = entries.path("entries").size();
+    long sequence = entries.path("entries").size();
     String erase =
         "{'do': 'erase', 'values': [{'place': "
-            + place
+            + sequence
             + ", 'field': 'name'}], 'reason': 'Granted.', 'confirm': 'cannot be undone'}";
     people(dudley, erase).expectStatus(428);
     people(dudley, erase, "If-Match", "\"0000\"").expectStatus(412);
@@ -1618,7 +1621,8 @@ class ApiIT {
     JsonNode journal = dudley.get(DUDLEY + "/people/journal", "PeopleJournal").body();
     assertTrue(journal.path("chain").path("holds").asBoolean());
     assertTrue(
-        journal.path("entries").get((int) place - 1).toString().contains("{\"erased\":true}"), sub);
+        journal.path("entries").get((int) sequence - 1).toString().contains("{\"erased\":true}"),
+        sub);
   }
 
   @Test
@@ -1648,8 +1652,8 @@ class ApiIT {
     decided(dudley, meeting, item);
   }
 
-  private static void decided(TestApiClient who, String meeting, String item) {
-    who.post(
+  private static void decided(TestApiClient user, String meeting, String item) {
+    user.post(
             meeting + "/entries",
             "{'do': 'decide-item', 'item': '"
                 + item
@@ -1659,7 +1663,7 @@ class ApiIT {
                 + " 'immediate-action': 'x', 'improvement-potential': 'x','alternative-considered':"
                 + " 'x', 'template-agreed': true}}",
             "If-Match",
-            who.get(meeting, "Meeting").header("ETag"))
+            user.get(meeting, "Meeting").header("ETag"))
         .expectStatus(200);
   }
 

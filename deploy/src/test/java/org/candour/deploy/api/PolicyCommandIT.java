@@ -112,7 +112,7 @@ class PolicyCommandIT {
         .expectStatus(200);
   }
 
-  private String policy(int code, String says, String... arguments) throws Exception {
+  private String policy(int code, String message, String... arguments) throws Exception {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:TieredStopAtLevel=1");
@@ -128,7 +128,7 @@ class PolicyCommandIT {
     assertTrue(process.waitFor(3, TimeUnit.MINUTES), "it hangs");
     String printed = Files.readString(output);
     assertEquals(code, process.exitValue(), printed);
-    assertTrue(printed.contains(says), printed);
+    assertTrue(printed.contains(message), printed);
     assertFalse(printed.contains("\tat "), printed);
     return printed;
   }

@@ -102,8 +102,8 @@ class AuditTrailTest {
     String model =
         casework.lists().cases(TEAM, "", 1).rows().stream()
             .map(row -> casework.cases().view(TEAM, row.reference()).orElseThrow())
-            .filter(v -> v.history().stream().noneMatch(e -> e.what() instanceof ValuesErased))
-            .filter(v -> v.history().stream().allMatch(e -> e.what().attachedFile().isEmpty()))
+            .filter(v -> v.history().stream().noneMatch(e -> e.event() instanceof ValuesErased))
+            .filter(v -> v.history().stream().allMatch(e -> e.event().attachedFile().isEmpty()))
             .findFirst()
             .orElseThrow()
             .id();
@@ -148,24 +148,24 @@ class AuditTrailTest {
         for (JournalEntry entry :
             casework.cases().view(user, row.reference()).orElseThrow().history()) {
           Optional<CaseExportService.Download> proof =
-              exports.ofDecision(user, row.reference(), entry.place());
+              exports.ofDecision(user, row.reference(), entry.sequence());
           boolean decides =
-              entry.what() instanceof DecisionEvent.DecisionMade
-                  || entry.what() instanceof DecisionEvent.DisagreementSettled;
-          assertEquals(decides, proof.isPresent(), row.reference() + " " + entry.place());
+              entry.event() instanceof DecisionEvent.DecisionMade
+                  || entry.event() instanceof DecisionEvent.DisagreementSettled;
+          assertEquals(decides, proof.isPresent(), row.reference() + " " + entry.sequence());
           if (decides) {
             decisions++;
             assertEquals(List.of(), ground.check(proof.get(), user.partnership()).faults());
           }
-          if (entry.what() instanceof DecisionEvent.DecisionMade made
+          if (entry.event() instanceof DecisionEvent.DecisionMade made
               && made.sitting().isPresent()) {
             byBodies++;
             String found = String.join("\n", ground.check(proof.get(), user.partnership()).found());
             assertTrue(found.contains("matches the arrivals recorded"), found);
             String summary = DemoStoreFixture.file(proof.get(), "summary.txt");
-            for (String says :
+            for (String message :
                 List.of("Decided: ", "Present: ", "Votes: ", "Case details at the time", "Rule ")) {
-              assertTrue(summary.contains(says), says + " in\n" + summary);
+              assertTrue(summary.contains(message), message + " in\n" + summary);
             }
           }
         }
@@ -203,7 +203,7 @@ class AuditTrailTest {
     String id = casework.cases().view(TEAM, reference).orElseThrow().id();
     exports.ofCase(TEAM, reference);
     Set<ReadKind> opened = EnumSet.noneOf(ReadKind.class);
-    store.inTransaction(tx -> tx.requests().reads(MK, id, 1)).forEach(r -> opened.add(r.what()));
+    store.inTransaction(tx -> tx.requests().reads(MK, id, 1)).forEach(r -> opened.add(r.kind()));
     assertTrue(opened.contains(ReadKind.EXPORT), opened::toString);
   }
 
@@ -236,11 +236,11 @@ class AuditTrailTest {
     CaseView seen = casework.cases().view(other, reference).orElseThrow();
     long referral =
         casework.cases().view(team, reference).orElseThrow().history().stream()
-            .filter(entry -> entry.what() instanceof ReviewOpened)
+            .filter(entry -> entry.event() instanceof ReviewOpened)
             .findFirst()
             .orElseThrow()
-            .place();
-    assertTrue(seen.history().stream().noneMatch(entry -> entry.place() == referral));
+            .sequence();
+    assertTrue(seen.history().stream().noneMatch(entry -> entry.sequence() == referral));
     assertFalse(seen.papers().get(0).against().isEmpty(), "they are told that it is for others");
     PaperView withheld =
         casework.cases().paper(other, reference, "review-1", "referral-form").orElseThrow();
@@ -252,7 +252,7 @@ class AuditTrailTest {
     Set<String> papers = new HashSet<>();
     store
         .inTransaction(tx -> tx.requests().reads(partnership, seen.id(), 1))
-        .forEach(r -> papers.add(r.what() + " " + r.part() + " " + r.refused()));
+        .forEach(r -> papers.add(r.kind() + " " + r.part() + " " + r.refused()));
     assertTrue(papers.contains("PAPER Referral form true"), papers::toString);
     assertTrue(papers.contains("PAPER Referral form false"), papers::toString);
     assertEquals(2, papers.stream().filter(r -> r.startsWith("PAPER")).count());

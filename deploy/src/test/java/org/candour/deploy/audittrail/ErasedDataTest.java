@@ -74,12 +74,12 @@ class ErasedDataTest {
     view.history()
         .forEach(
             e ->
-                e.what()
+                e.event()
                     .answers()
                     .forEach(
                         (field, value) -> {
-                          if (value.words().contains(name)) {
-                            answers.add(new ErasureCommand.Erase.Answer(e.place(), field));
+                          if (value.displayText().contains(name)) {
+                            answers.add(new ErasureCommand.Erase.Answer(e.sequence(), field));
                           }
                         }));
     return answers;
@@ -119,9 +119,9 @@ class ErasedDataTest {
     assertEquals(0, replies(reference));
     assertEquals(List.of(), named(after, NAME));
     JournalEntry last = after.history().get(after.history().size() - 1);
-    assertEquals(3, ((ErasureEvent.ValuesErased) last.what()).erased().size());
+    assertEquals(3, ((ErasureEvent.ValuesErased) last.event()).erased().size());
     assertEquals(TEAM.person(), last.metadata().by().person());
-    assertEquals(REASON, last.what().answers().get("reason").words());
+    assertEquals(REASON, last.event().answers().get("reason").displayText());
 
     CaseExportService.Download file = ground.exports().ofCase(TEAM, reference).orElseThrow();
     VerificationReport checked = ground.check(file, MK);
@@ -189,8 +189,9 @@ class ErasedDataTest {
   private List<ErasureCommand.Erase.Answer> namesOf(PersonId person) {
     return casework.auditTrail().ofPartnership(TEAM).orElseThrow().entries().stream()
         .filter(
-            e -> e.what() instanceof PersonNamed personNamed && personNamed.person().equals(person))
-        .map(e -> new ErasureCommand.Erase.Answer(e.place(), PersonNamed.NAME))
+            e ->
+                e.event() instanceof PersonNamed personNamed && personNamed.person().equals(person))
+        .map(e -> new ErasureCommand.Erase.Answer(e.sequence(), PersonNamed.NAME))
         .toList();
   }
 
@@ -252,10 +253,10 @@ class ErasedDataTest {
                 .recordDone(TEAM, new DutyCommand.DoDuty(DUTY, Optional.of(note)), report));
     assertFalse(ground.columnsContaining(note).isEmpty(), "the search finds it while it is there");
     JournalEntry entry = view.done().get(0);
-    assertEquals(note, entry.what().answers().get(DutyEvent.DutyDone.NOTE).words());
+    assertEquals(note, entry.event().answers().get(DutyEvent.DutyDone.NOTE).displayText());
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(entry.place(), DutyEvent.DutyDone.NOTE)),
+            List.of(new ErasureCommand.Erase.Answer(entry.sequence(), DutyEvent.DutyDone.NOTE)),
             REASON);
     assertTrue(
         casework.duties().erase(other(), DUTY, erase, CommandOptions.now())
@@ -277,19 +278,19 @@ class ErasedDataTest {
             casework
                 .duties()
                 .recordDone(TEAM, new DutyCommand.DoDuty(DUTY, Optional.of(note)), reported(1)));
-    long place = view.done().get(0).place();
+    long sequence = view.done().get(0).sequence();
     BodyView back =
-        done(casework.duties().withdraw(TEAM, withdrawal(DUTY, place), CommandOptions.now()));
+        done(casework.duties().withdraw(TEAM, withdrawal(DUTY, sequence), CommandOptions.now()));
     assertEquals(
-        List.of(place),
-        back.notCounted().stream().map(JournalEntry::place).limit(1).toList(),
+        List.of(sequence),
+        back.notCounted().stream().map(JournalEntry::sequence).limit(1).toList(),
         note);
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(place, DutyEvent.DutyDone.NOTE)), REASON);
+            List.of(new ErasureCommand.Erase.Answer(sequence, DutyEvent.DutyDone.NOTE)), REASON);
     done(casework.duties().erase(TEAM, DUTY, erase, CommandOptions.now()));
     assertEquals(List.of(), ground.columnsContaining(note));
-    for (long later = place; later < place + 4; later++) {
+    for (long later = sequence; later < sequence + 4; later++) {
       assertTrue(
           casework.duties().withdraw(TEAM, withdrawal(DUTY, later), CommandOptions.now())
               instanceof Outcome.Refused,
@@ -297,8 +298,8 @@ class ErasedDataTest {
     }
   }
 
-  private static DutyCommand.TakeBackDuty withdrawal(String duty, long place) {
-    return new DutyCommand.TakeBackDuty(duty, place);
+  private static DutyCommand.TakeBackDuty withdrawal(String duty, long sequence) {
+    return new DutyCommand.TakeBackDuty(duty, sequence);
   }
 
   private static CommandOptions reported(int daysAgo) {

@@ -34,7 +34,7 @@ public final class PartnershipSeeder {
   private static final int BATCH_BYTES = 1 << 20;
 
   private final Connection to;
-  private final PartnershipId p;
+  private final PartnershipId partnership;
   private final List<StoredEntry> entries;
   private final List<StoredValue> values;
   private int pendingBytes;
@@ -45,7 +45,7 @@ public final class PartnershipSeeder {
       List<StoredEntry> entries,
       List<StoredValue> values) {
     this.to = to;
-    this.p = partnership;
+    this.partnership = partnership;
     this.entries = entries;
     this.values = values;
   }
@@ -92,8 +92,8 @@ public final class PartnershipSeeder {
         PreparedStatement listed = to.prepareStatement(CASE)) {
       List<PreparedStatement> statements = List.of(subject, entry, value, listed);
       for (int i = from; i < until; i++) {
-        add(subject, p.value(), id(i));
-        add(listed, p.value(), id(i), reference(i));
+        add(subject, partnership.value(), id(i));
+        add(listed, partnership.value(), id(i), reference(i));
         journal(i, each, entry, value, statements);
       }
       flush(statements);
@@ -129,13 +129,13 @@ public final class PartnershipSeeder {
             last.hash().array(),
             partnership.value(),
             last.subject(),
-            last.place() + 1,
+            last.sequence() + 1,
             as.format(),
             as.content().array());
     return new StoredEntry(
         last.subject(),
         last.subjectKind(),
-        last.place() + 1,
+        last.sequence() + 1,
         as.kind(),
         as.format(),
         as.happenedFrom(),
@@ -165,10 +165,11 @@ public final class PartnershipSeeder {
       // the opening entry once, then the later entries in rotation
       StoredEntry as = entries.get(place == 1 ? 0 : 1 + (place - 2) % (entries.size() - 1));
       byte[] content = place == 1 ? opened(as, number) : as.content().array();
-      byte[] hash = HashChain.next(previous, p.value(), id(number), place, as.format(), content);
+      byte[] hash =
+          HashChain.next(previous, partnership.value(), id(number), place, as.format(), content);
       add(
           entry,
-          p.value(),
+          partnership.value(),
           id(number),
           place,
           as.kind(),
@@ -182,10 +183,10 @@ public final class PartnershipSeeder {
           content,
           previous,
           hash);
-      for (StoredValue storedValue : of(as.place())) {
+      for (StoredValue storedValue : of(as.sequence())) {
         add(
             value,
-            p.value(),
+            partnership.value(),
             id(number),
             place,
             storedValue.id(),
@@ -201,9 +202,9 @@ public final class PartnershipSeeder {
     }
   }
 
-  private List<StoredValue> of(long place) {
+  private List<StoredValue> of(long sequence) {
     List<StoredValue> of = new ArrayList<>(values);
-    of.removeIf(v -> v.place() != place);
+    of.removeIf(v -> v.sequence() != sequence);
     return of;
   }
 

@@ -107,7 +107,7 @@ record AccessLogOverhead(Casework with, Casework without, int cases) {
           String reference = CaseRowsSnapshot.reference(next.getAndIncrement() % cases);
           if (casework
               .cases()
-              .view(StoreBenchmarkFixture.who(StoreBenchmarkFixture.SMALL), reference)
+              .view(StoreBenchmarkFixture.user(StoreBenchmarkFixture.SMALL), reference)
               .isEmpty()) {
             throw new IllegalStateException(reference + " does not open");
           }

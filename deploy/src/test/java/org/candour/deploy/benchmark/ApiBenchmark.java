@@ -50,7 +50,7 @@ class ApiBenchmark {
         half[run] = millis[millis.length / 2];
         most[run] = millis[millis.length * 95 / 100];
       }
-      List<String> wrong = visitors.stream().flatMap(v -> v.failures().stream()).toList();
+      List<String> errors = visitors.stream().flatMap(v -> v.failures().stream()).toList();
       System.out.println(
           String.format(
               Locale.UK,
@@ -61,8 +61,8 @@ class ApiBenchmark {
               Throughput.median(half),
               Throughput.median(most),
               Throughput.median(rate),
-              wrong.size()));
-      assertEquals(List.of(), wrong.stream().limit(10).toList());
+              errors.size()));
+      assertEquals(List.of(), errors.stream().limit(10).toList());
     }
   }
 

@@ -35,7 +35,7 @@ import org.candour.domain.time.EventTime;
  * under a bundled framework.
  */
 final class CandourSide implements BenchmarkedEngine {
-  private static final TenantUser WHO = StoreBenchmarkFixture.who(StoreBenchmarkFixture.MODEL);
+  private static final TenantUser WHO = StoreBenchmarkFixture.user(StoreBenchmarkFixture.MODEL);
   private static final String REVIEW = "review-1";
 
   /** The step belongs to others, so the business unit reports it as done. */
@@ -94,11 +94,11 @@ final class CandourSide implements BenchmarkedEngine {
             command ->
                 () ->
                     StoreBenchmarkFixture.done(
-                        casework.cases().execute(WHO, id, command, terms(command))))
+                        casework.cases().execute(WHO, id, command, options(command))))
         .toList();
   }
 
-  private CommandOptions terms(CaseCommand command) {
+  private CommandOptions options(CaseCommand command) {
     if (!command.equals(OF_OTHERS)) {
       return CommandOptions.now();
     }

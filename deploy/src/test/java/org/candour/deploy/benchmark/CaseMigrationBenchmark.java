@@ -109,7 +109,7 @@ class CaseMigrationBenchmark {
   }
 
   private static void measureDryRun(Casework casework, BackgroundWork behind, String partnership) {
-    TenantUser user = StoreBenchmarkFixture.who(partnership);
+    TenantUser user = StoreBenchmarkFixture.user(partnership);
     var unused = casework.trials().begin(user, NEXT).orElseThrow();
     double seconds = finished(behind, partnership);
     DryRunView found = casework.trials().view(user, DryRunService.version(NEXT)).orElseThrow();
@@ -132,7 +132,7 @@ class CaseMigrationBenchmark {
         casework
             .closures()
             .forecastImpact(
-                StoreBenchmarkFixture.who(StoreBenchmarkFixture.LARGE),
+                StoreBenchmarkFixture.user(StoreBenchmarkFixture.LARGE),
                 new CalendarCommand.CloseDays(monday, monday, "Training"));
     if (!(outcome instanceof Outcome.Done<ClosureImpact> done)) {
       throw new IllegalStateException(outcome.toString());
@@ -143,7 +143,7 @@ class CaseMigrationBenchmark {
   }
 
   private static void measureMigration(Casework casework, BackgroundWork behind) {
-    TenantUser user = StoreBenchmarkFixture.who(StoreBenchmarkFixture.SMALL);
+    TenantUser user = StoreBenchmarkFixture.user(StoreBenchmarkFixture.SMALL);
     Outcome<CaseMigrationView> begun =
         casework
             .moves()

@@ -37,7 +37,7 @@ class FileBenchmark {
     }
   }
 
-  private static void upload(PageClient who, String files, SampleUpload file)
+  private static void upload(PageClient user, String files, SampleUpload file)
       throws IOException, InterruptedException {
     String hash = file.hash();
     double[] in = new double[RUNS];
@@ -45,13 +45,13 @@ class FileBenchmark {
     for (int run = 0; run < RUNS; run++) {
       String name = "scans-" + run + ".pdf";
       long begin = System.nanoTime();
-      who.send(files, "files", name, file, 303);
+      user.send(files, "files", name, file, 303);
       in[run] = since(begin);
-      String page = who.page(files);
+      String page = user.page(files);
       String line = page.substring(0, page.indexOf(">" + name + "<") + 1);
       String href = line.substring(line.lastIndexOf("href=\"") + 6).replaceFirst("\".*", "");
       begin = System.nanoTime();
-      assertEquals(hash, SampleUpload.hash(who.file(href)));
+      assertEquals(hash, SampleUpload.hash(user.file(href)));
       out[run] = since(begin);
     }
     print("a file of 100 MB: in %.1f s, out %.1f s", Throughput.median(in), Throughput.median(out));

@@ -58,7 +58,7 @@ class OverviewBenchmark {
         CaseRowsSnapshot.seed(
             connection, ground.cases(), StoreBenchmarkFixture.SMALL, LIVE_YEARS * REVIEWS_A_YEAR);
       }
-      TenantUser unit = StoreBenchmarkFixture.who(StoreBenchmarkFixture.SMALL);
+      TenantUser unit = StoreBenchmarkFixture.user(StoreBenchmarkFixture.SMALL);
       ground
           .store()
           .inTransactionWithRetry(

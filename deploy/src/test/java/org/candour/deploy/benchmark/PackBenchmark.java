@@ -66,7 +66,7 @@ class PackBenchmark {
       String page = awaitPack(manager, pack);
       double seconds = (System.nanoTime() - begin) / 1e9;
       worked = running.processorTime() - worked;
-      double most = running.peakMemory();
+      double maximum = running.peakMemory();
       byte[] file = manager.file(PageClient.link(page, "[^\"]+/pdf")).readAllBytes();
       Files.write(Path.of("target", "measured-pack.pdf"), file); // for visual inspection
       try (PDDocument pdf = Loader.loadPDF(file)) {
@@ -83,7 +83,7 @@ class PackBenchmark {
             worked,
             running.childProcessorTime() - converting,
             before,
-            most,
+            maximum,
             LoadProbe.heap(Files.readString(running.gcLog()).substring(logStart)));
       }
     }

@@ -58,13 +58,13 @@ record PlainJdbcBaseline(
         () -> {
           who();
           read(CASE, P, CaseRowsSnapshot.reference(number));
-          long place = read(JOURNAL, P, id) + 1L;
+          long sequence = read(JOURNAL, P, id) + 1L;
           read(VALUES, P, id);
           CopiedTableRows.ValueReplacer instead =
               (column, value) ->
                   switch (column) {
                     case "subject" -> id;
-                    case "place" -> place;
+                    case "place" -> sequence;
                     default -> value;
                   };
           entry.write(connection, instead);

@@ -26,7 +26,7 @@ final class SimulatedApiUser {
   private final String partnership;
   private final List<String> cases = new ArrayList<>();
   private final List<String> entries = new ArrayList<>();
-  private final List<String> wrong = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
   private boolean records;
   private int turn;
 
@@ -80,7 +80,7 @@ final class SimulatedApiUser {
       HttpResponse<String> answer = http.send(request, BodyHandlers.ofString());
       millis[i] = (System.nanoTime() - begin) / 1e6;
       if (answer.statusCode() != 200 && answer.statusCode() != 201) {
-        wrong.add(request.uri() + " " + answer.statusCode() + " " + answer.body());
+        errors.add(request.uri() + " " + answer.statusCode() + " " + answer.body());
       }
     }
     return millis;
@@ -88,7 +88,7 @@ final class SimulatedApiUser {
 
   /** Returns the unexpected responses. */
   List<String> failures() {
-    return wrong;
+    return errors;
   }
 
   private HttpRequest next() {

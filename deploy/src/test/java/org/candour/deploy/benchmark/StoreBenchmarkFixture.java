@@ -159,7 +159,7 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
     }
   }
 
-  static TenantUser who(String partnership) {
+  static TenantUser user(String partnership) {
     return new TenantUser(new PartnershipId(partnership), PERSON);
   }
 
@@ -172,18 +172,18 @@ record StoreBenchmarkFixture(CloseableStore store, Casework casework, List<CaseR
   }
 
   CaseView read(int number) {
-    return casework.cases().view(who(SMALL), CaseRowsSnapshot.reference(number)).orElseThrow();
+    return casework.cases().view(user(SMALL), CaseRowsSnapshot.reference(number)).orElseThrow();
   }
 
   CaseView open() {
-    return done(casework.cases().refer(who(SMALL), REFERRAL, CommandOptions.now()));
+    return done(casework.cases().refer(user(SMALL), REFERRAL, CommandOptions.now()));
   }
 
   CaseView record(int number) {
     return done(
         casework
             .cases()
-            .execute(who(SMALL), CaseRowsSnapshot.reference(number), FACTS, CommandOptions.now()));
+            .execute(user(SMALL), CaseRowsSnapshot.reference(number), FACTS, CommandOptions.now()));
   }
 
   static CaseView done(Outcome<CaseView> outcome) {

@@ -39,13 +39,13 @@ class CasePageLayoutIT extends BrowserTest {
             .map((Locator link) -> link.getAttribute("href"))
             .toList();
     String longest = cases.get(0);
-    int most = 0;
+    int maximum = 0;
     for (String caseUrl : cases) {
       int pageHeight = height(desk, caseUrl);
-      longest = pageHeight > most ? caseUrl : longest;
-      most = Math.max(most, pageHeight);
+      longest = pageHeight > maximum ? caseUrl : longest;
+      maximum = Math.max(maximum, pageHeight);
     }
-    assertTrue(most <= 2 * SCREEN, longest + " takes " + most + " pixels");
+    assertTrue(maximum <= 2 * SCREEN, longest + " takes " + maximum + " pixels");
     desk.navigate(longest);
     screenshot(desk, "longest-case");
     try (PDDocument printed =

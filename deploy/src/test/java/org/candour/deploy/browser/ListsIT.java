@@ -117,11 +117,11 @@ class ListsIT extends BrowserTest {
     try (InputStream file = download.createReadStream();
         XWPFDocument letter = new XWPFDocument(file);
         XWPFWordExtractor text = new XWPFWordExtractor(letter)) {
-      String says = text.getText();
-      assertTrue(says.contains(aCase.substring(aCase.lastIndexOf('/') + 1)), says);
-      assertTrue(says.contains("(OY)"), says);
-      assertFalse(says.contains("TO FILL IN"), says);
-      assertFalse(says.contains("Ottilie"), says);
+      String message = text.getText();
+      assertTrue(message.contains(aCase.substring(aCase.lastIndexOf('/') + 1)), message);
+      assertTrue(message.contains("(OY)"), message);
+      assertFalse(message.contains("TO FILL IN"), message);
+      assertFalse(message.contains("Ottilie"), message);
     }
   }
 

@@ -15,18 +15,18 @@ import org.junit.jupiter.api.Test;
 class PolicyPartsIT extends BrowserTest {
   private static final Locator.CheckOptions FORCED = new Locator.CheckOptions().setForce(true);
 
-  private static BrowserUser writes(Page page, String partnership, String who) {
+  private static BrowserUser writes(Page page, String partnership, String person) {
     BrowserUser v = new BrowserUser(page, partnership);
-    v.signInAs(who);
+    v.signInAs(person);
     v.beginsDraft();
     v.open("/policy/draft/chapters");
     return v;
   }
 
   /** Searches for a sentence and opens its form. */
-  private static void finds(Page page, BrowserUser v, String words, String sentence) {
+  private static void finds(Page page, BrowserUser v, String text, String sentence) {
     v.open("/policy/draft/chapters");
-    page.locator("#q").fill(words);
+    page.locator("#q").fill(text);
     page.locator("main button:has-text('Search')").click();
     page.locator("li:has-text('" + sentence + "') a").first().click();
   }

@@ -23,9 +23,9 @@ class SandboxIT extends BrowserTest {
     v.press("Try your draft in a new practice area");
     v.assertShows("Choose who to act as");
     v.press("1 day");
-    String says = page.locator(".app-sandbox").innerText();
-    assertTrue(says.contains("It began with your draft as saved on"), says);
-    assertTrue(!says.contains("not acting as anyone yet"), says);
+    String message = page.locator(".app-sandbox").innerText();
+    assertTrue(message.contains("It began with your draft as saved on"), message);
+    assertTrue(!message.contains("not acting as anyone yet"), message);
 
     v.open("/policy/draft/text");
     v.editsDraftText(text -> text + "\n# Tried.\n");

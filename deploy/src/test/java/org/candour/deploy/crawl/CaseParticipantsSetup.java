@@ -191,9 +191,9 @@ record CaseParticipantsSetup(Cast cast, String base, String reference, String ma
     Map<String, String> all = new HashMap<>();
     cast.asking()
         .forEach(
-            (person, who) -> {
+            (person, user) -> {
               TenantTestData.post(
-                  who,
+                  user,
                   base + "/access-requests",
                   "{'reference': '"
                       + reference

@@ -18,32 +18,32 @@ final class CrawlFindings {
   private final AtomicInteger requests = new AtomicInteger();
 
   /** Sends the request and checks the response for strings that the user must not see. */
-  CrawlResponse send(CrawlUser who, CrawlRequest ask, Set<String> hidden) {
+  CrawlResponse send(CrawlUser user, CrawlRequest ask, Set<String> hidden) {
     requests.incrementAndGet();
-    CrawlResponse answer = sendWithRetry(who, ask);
+    CrawlResponse answer = sendWithRetry(user, ask);
     for (String mark : hidden) {
       if (answer.contains(mark) && !ask.contains(mark)) {
-        add("LEAK of “" + mark + "”", who, ask, answer.toString());
+        add("LEAK of “" + mark + "”", user, ask, answer.toString());
       }
     }
     return answer;
   }
 
   /** Retries a rate-limited request, because that response says nothing about isolation. */
-  private static CrawlResponse sendWithRetry(CrawlUser who, CrawlRequest ask) {
+  private static CrawlResponse sendWithRetry(CrawlUser user, CrawlRequest ask) {
     return Polling.until(
-        "the rate limit allows it", () -> who.send(ask), answer -> answer.status() != TOO_OFTEN);
+        "the rate limit allows it", () -> user.send(ask), answer -> answer.status() != TOO_OFTEN);
   }
 
-  void add(String what, CrawlUser who, CrawlRequest ask, String answer) {
+  void add(String what, CrawlUser user, CrawlRequest ask, String answer) {
     all.add(
-        what + "\n  to " + who.role() + " at " + ask.operation() + ": " + ask + "\n  " + answer);
+        what + "\n  to " + user.role() + " at " + ask.operation() + ": " + ask + "\n  " + answer);
   }
 
-  void addUnfilled(CrawlValues.MissingValueException none, CrawlUser who, CrawlEndpoint route) {
+  void addUnfilled(CrawlValues.MissingValueException none, CrawlUser user, CrawlEndpoint route) {
     CrawlRequest unsent =
         new CrawlRequest(route.what(), route.method(), route.template(), "", "", Map.of());
-    add("CANNOT BE FILLED: " + none.getMessage(), who, unsent, "");
+    add("CANNOT BE FILLED: " + none.getMessage(), user, unsent, "");
   }
 
   int requests() {

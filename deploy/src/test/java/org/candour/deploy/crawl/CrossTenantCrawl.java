@@ -49,16 +49,16 @@ final class CrossTenantCrawl {
   }
 
   /** Crawls every endpoint as one user, who has no role in the other partnership. */
-  void crawlAs(CrawlUser who, List<CrawlEndpoint> everything, List<TenantTestData> others) {
-    NotFoundBaseline usual = new NotFoundBaseline(who);
+  void crawlAs(CrawlUser user, List<CrawlEndpoint> everything, List<TenantTestData> others) {
+    NotFoundBaseline usual = new NotFoundBaseline(user);
     for (CrawlEndpoint asked : everything) {
       if (!asked.open()) {
         for (TenantTestData other : others) {
           try {
-            crawlUrls(who, asked, other, usual);
-            crawlValues(who, asked, other);
+            crawlUrls(user, asked, other, usual);
+            crawlValues(user, asked, other);
           } catch (CrawlValues.MissingValueException none) {
-            findings.addUnfilled(none, who, asked);
+            findings.addUnfilled(none, user, asked);
           }
         }
       }
@@ -66,11 +66,11 @@ final class CrossTenantCrawl {
   }
 
   /** Only the URLs that name the other partnership or its records. */
-  void atForeignUrls(CrawlUser who, List<CrawlEndpoint> routes, TenantTestData other) {
-    NotFoundBaseline usual = new NotFoundBaseline(who);
+  void atForeignUrls(CrawlUser user, List<CrawlEndpoint> routes, TenantTestData other) {
+    NotFoundBaseline usual = new NotFoundBaseline(user);
     routes.stream()
         .filter(asked -> !asked.open())
-        .forEach(asked -> crawlUrls(who, asked, other, usual));
+        .forEach(asked -> crawlUrls(user, asked, other, usual));
   }
 
   /** The baseline responses that a user gets for things that do not exist. */
@@ -79,25 +79,26 @@ final class CrossTenantCrawl {
     private final CrawlResponse ofPages;
     private final boolean signedIn;
 
-    NotFoundBaseline(CrawlUser who) {
+    NotFoundBaseline(CrawlUser user) {
       String nothing = "/cases/" + CrawlParameterKind.OWN.madeUp("XX-2026-0001");
-      signedIn = who.token().isPresent();
-      ofInterface = read(who, "/api/partnerships/" + home.partnership() + nothing);
-      ofPages = read(who, "/p/" + home.partnership() + nothing);
+      signedIn = user.token().isPresent();
+      ofInterface = read(user, "/api/partnerships/" + home.partnership() + nothing);
+      ofPages = read(user, "/p/" + home.partnership() + nothing);
       int expected = signedIn ? 404 : 401;
       if (ofInterface.status() != expected || ofPages.status() != (signedIn ? 404 : 303)) {
         throw new IllegalStateException(ofInterface + "\n" + ofPages);
       }
     }
 
-    private CrawlResponse read(CrawlUser who, String path) {
-      return findings.send(who, new CrawlRequest("nothing", "GET", path, "", "", Map.of()), hidden);
+    private CrawlResponse read(CrawlUser user, String path) {
+      return findings.send(
+          user, new CrawlRequest("nothing", "GET", path, "", "", Map.of()), hidden);
     }
 
     /**
      * Returns the response to a form posted to a non-existent case, which echoes what was written.
      */
-    private CrawlResponse sent(CrawlUser who, CrawlRequest ask) {
+    private CrawlResponse sent(CrawlUser user, CrawlRequest ask) {
       // a case form accepts neither text as long as a policy nor files
       String nowhere =
           ask.path().contains("/policy/")
@@ -109,12 +110,12 @@ final class CrossTenantCrawl {
                   + CrawlParameterKind.OWN.madeUp("XX-2026-0001")
                   + (ask.type().startsWith("multipart/") ? "/files" : "/conflict");
       return findings.send(
-          who,
+          user,
           new CrawlRequest("nothing", "POST", nowhere, ask.type(), ask.body(), ask.headers()),
           hidden);
     }
 
-    void expectNotFound(CrawlUser who, CrawlRequest ask, CrawlResponse answer) {
+    void expectNotFound(CrawlUser user, CrawlRequest ask, CrawlResponse answer) {
       boolean atTheDoor =
           !signedIn
               && !ask.isApiRequest()
@@ -123,26 +124,28 @@ final class CrossTenantCrawl {
               && answer.head().contains("/sign-in")
               && answer.body().isEmpty();
       CrawlResponse nothing =
-          ask.isApiRequest() ? ofInterface : ask.method().equals("POST") ? sent(who, ask) : ofPages;
+          ask.isApiRequest()
+              ? ofInterface
+              : ask.method().equals("POST") ? sent(user, ask) : ofPages;
       if (!atTheDoor && !answer.normalised().equals(nothing.normalised())) {
-        findings.add("NOT AS WHAT IS NOT THERE", who, ask, answer.diff(nothing));
+        findings.add("NOT AS WHAT IS NOT THERE", user, ask, answer.diff(nothing));
       }
     }
   }
 
   /** Tests the other tenant's URL, and the own URL with the other tenant's record ids. */
   private void crawlUrls(
-      CrawlUser who, CrawlEndpoint asked, TenantTestData other, NotFoundBaseline usual) {
+      CrawlUser user, CrawlEndpoint asked, TenantTestData other, NotFoundBaseline usual) {
     if (!asked.path().contains("partnership")) {
       return;
     }
     CrawlRequest crawlRequest = asked.with(other.values());
-    usual.expectNotFound(who, crawlRequest, findings.send(who, crawlRequest, hidden));
+    usual.expectNotFound(user, crawlRequest, findings.send(user, crawlRequest, hidden));
     note(asked.path(), other);
     if (asked.path().stream().anyMatch(n -> !n.equals("partnership") && isForeign(n, other))) {
       CrawlValues mixed = other.values().with("partnership", home.partnership());
       CrawlRequest inOurs = asked.with(mixed, other.values(), Set.of());
-      CrawlResponse answer = findings.send(who, inOurs, hidden);
+      CrawlResponse answer = findings.send(user, inOurs, hidden);
       if (asked.path().contains("reference")
           && isOwnReference(mixed.of(asked.what(), "reference"))) {
         return; // it names the caller's own matter, so only the other's words would be a leak
@@ -151,16 +154,16 @@ final class CrossTenantCrawl {
       // one
       boolean notTheirs = answer.status() == 403;
       if (!notTheirs && asked.path().stream().anyMatch(n -> isRecord(n) && isForeign(n, other))) {
-        usual.expectNotFound(who, inOurs, answer);
+        usual.expectNotFound(user, inOurs, answer);
       } else {
-        compare(who, asked, answer, inOurs, mixed, other);
+        compare(user, asked, answer, inOurs, mixed, other);
       }
     }
   }
 
   /** Tests an own URL that contains framework ids that only the other tenant has. */
   private void compare(
-      CrawlUser who,
+      CrawlUser user,
       CrawlEndpoint asked,
       CrawlResponse answer,
       CrawlRequest sent,
@@ -176,9 +179,9 @@ final class CrossTenantCrawl {
         expected = expected.substituting(madeUp, foreignValue);
       }
     }
-    CrawlResponse known = findings.send(who, asked.with(never, other.values(), Set.of()), hidden);
+    CrawlResponse known = findings.send(user, asked.with(never, other.values(), Set.of()), hidden);
     if (!expected.normalised().equals(known.normalised())) {
-      findings.add("NOT AS WHAT NEVER WAS", who, sent, expected.diff(known));
+      findings.add("NOT AS WHAT NEVER WAS", user, sent, expected.diff(known));
     }
   }
 
@@ -195,20 +198,20 @@ final class CrossTenantCrawl {
    * boundary between the two changes the access log; read-only requests are therefore retried once.
    * So is the sandbox form, because only the first request finds a sandbox to close.
    */
-  private void expectSameResponse(CrawlUser who, Pair pair) {
-    String against = diff(who, pair);
+  private void expectSameResponse(CrawlUser user, Pair pair) {
+    String against = diff(user, pair);
     CrawlRequest sent = pair.foreignRequest();
     if (!against.isEmpty() && (sent.method().equals("GET") || sent.path().endsWith("/sandbox"))) {
-      against = diff(who, pair);
+      against = diff(user, pair);
     }
     if (!against.isEmpty()) {
-      findings.add("NOT AS WHAT NEVER WAS", who, sent, against);
+      findings.add("NOT AS WHAT NEVER WAS", user, sent, against);
     }
   }
 
-  private String diff(CrawlUser who, Pair pair) {
-    CrawlResponse told = findings.send(who, pair.foreignRequest(), hidden);
-    CrawlResponse known = findings.send(who, pair.controlRequest(), hidden);
+  private String diff(CrawlUser user, Pair pair) {
+    CrawlResponse told = findings.send(user, pair.foreignRequest(), hidden);
+    CrawlResponse known = findings.send(user, pair.controlRequest(), hidden);
     CrawlResponse blank = withoutEcho(told, pair.name(), pair.word());
     CrawlResponse expected = withoutEcho(known, pair.name(), pair.madeUp());
     return blank.normalised().equals(expected.normalised()) ? "" : blank.diff(expected);
@@ -229,7 +232,7 @@ final class CrossTenantCrawl {
   }
 
   /** Tests an own URL with one of the other tenant's values in the query or body. */
-  private void crawlValues(CrawlUser who, CrawlEndpoint asked, TenantTestData other) {
+  private void crawlValues(CrawlUser user, CrawlEndpoint asked, TenantTestData other) {
     for (String name : names) {
       if (isTried(asked, name)
           && takes(asked, name)
@@ -238,7 +241,7 @@ final class CrossTenantCrawl {
           foreign.add(word);
           String madeUp = CrawlParameterKind.of(name).madeUp(word);
           expectSameResponse(
-              who, new Pair(name, put(asked, name, word), word, put(asked, name, madeUp), madeUp));
+              user, new Pair(name, put(asked, name, word), word, put(asked, name, madeUp), madeUp));
         }
       }
     }

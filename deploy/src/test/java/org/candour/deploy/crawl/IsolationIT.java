@@ -404,14 +404,14 @@ class IsolationIT {
         WHOLE ? List.of(other, other.another(new Random(SEED))) : List.of(other);
     people.parallelStream()
         .forEach(
-            who -> {
+            user -> {
               if (DEPTH == Depth.ONCE) {
                 walk.atForeignUrls(
-                    who, who.equals(home.unit()) ? everything : part(everything, 0), other);
-              } else if (who.equals(home.unit())) {
-                walk.crawlAs(who, everything, tenantTestDatas);
+                    user, user.equals(home.unit()) ? everything : part(everything, 0), other);
+              } else if (user.equals(home.unit())) {
+                walk.crawlAs(user, everything, tenantTestDatas);
               } else {
-                walk.crawlAs(who, part(everything, people.indexOf(who)), List.of(other));
+                walk.crawlAs(user, part(everything, people.indexOf(user)), List.of(other));
               }
             });
     if (hasSavedForm(other)) {

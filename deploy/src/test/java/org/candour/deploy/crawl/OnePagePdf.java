@@ -8,8 +8,8 @@ final class OnePagePdf {
   private OnePagePdf() {}
 
   /** Puts each word on a line of its own, so that none runs off the page. */
-  static String saying(String words) {
-    String content = "BT /F1 12 Tf 72 720 Td (" + words.replace(" ", ") Tj 0 -20 Td (") + ") Tj ET";
+  static String saying(String text) {
+    String content = "BT /F1 12 Tf 72 720 Td (" + text.replace(" ", ") Tj 0 -20 Td (") + ") Tj ET";
     List<String> objects =
         List.of(
             "<< /Type /Catalog /Pages 2 0 R >>",

@@ -157,9 +157,9 @@ final class OwnTenantCrawl {
 
   /** The response to the first user for whom the route exists. */
   private Optional<CrawlResponse> send(Tenant tenant, CrawlEndpoint asked, CrawlRequest ask) {
-    for (CrawlUser who : tenant.people()) {
+    for (CrawlUser user : tenant.people()) {
       // a public route holds nothing of a partnership, and need not exist in the demo
-      CrawlResponse answer = findings.send(who, ask, asked.open() ? Set.of() : tenant.hidden());
+      CrawlResponse answer = findings.send(user, ask, asked.open() ? Set.of() : tenant.hidden());
       if (asked.open() || (isPage(asked) ? OF_PAGES : OF_INTERFACE).contains(answer.status())) {
         found.add(asked.what());
         return Optional.of(answer);
@@ -182,8 +182,8 @@ final class OwnTenantCrawl {
 
   /** Looks for each form that is still missing on the pages at and above the URL it posts to. */
   private void readMissingForms(Tenant fallback) {
-    for (CrawlUser who : fallback.people()) {
-      Tenant alone = new Tenant(fallback.records(), List.of(who), fallback.hidden());
+    for (CrawlUser user : fallback.people()) {
+      Tenant alone = new Tenant(fallback.records(), List.of(user), fallback.hidden());
       List<String> missing =
           routes.all().stream()
               .filter(route -> takesForm(route) && form(route).isEmpty())

@@ -930,8 +930,8 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
-  static JsonNode get(CrawlUser who, String path) {
-    return sent(who, new CrawlRequest("", "GET", path, "", "", Map.of()));
+  static JsonNode get(CrawlUser user, String path) {
+    return sent(user, new CrawlRequest("", "GET", path, "", "", Map.of()));
   }
 
   /** Adds an item with a paper and, if a body meets in public, books a meeting of it. */
@@ -980,7 +980,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   /** Attaches the terms of reference, so that the review has a document with its forms. */
-  private static void attachTerms(CrawlUser who, String aCase, JsonNode review) {
+  private static void attachTerms(CrawlUser user, String aCase, JsonNode review) {
     List<String> steps = review.path("steps").findValuesAsText("step");
     Stream.of("terms-drafted", "practice-terms", "dates-circulated")
         .filter(steps::contains)
@@ -988,7 +988,7 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
         .ifPresent(
             step ->
                 sent(
-                    who,
+                    user,
                     new CrawlRequest(
                         "",
                         "POST",
@@ -1003,9 +1003,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   /** Attaches a file to a case or a meeting. */
-  private static JsonNode attached(CrawlUser who, String to) {
+  private static JsonNode attached(CrawlUser user, String to) {
     return sent(
-        who,
+        user,
         new CrawlRequest(
             "",
             "POST",
@@ -1016,9 +1016,9 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
   }
 
   /** Makes a pack, which is generated in the background. */
-  private static void packed(CrawlUser who, String packs) {
-    post(who, packs, "");
-    Polling.until("the pack is built", () -> get(who, packs + "/1").path("pages").asInt() > 0);
+  private static void packed(CrawlUser user, String packs) {
+    post(user, packs, "");
+    Polling.until("the pack is built", () -> get(user, packs + "/1").path("pages").asInt() > 0);
   }
 
   /** Writes minutes with a note, and submits them if an attendee can confirm them. */
@@ -1047,14 +1047,14 @@ record TenantTestData(CrawlUser unit, String partnership, CrawlValues values, Se
     }
   }
 
-  static JsonNode post(CrawlUser who, String path, String json) {
+  static JsonNode post(CrawlUser user, String path, String json) {
     return sent(
-        who,
+        user,
         new CrawlRequest("", "POST", path, "application/json", json.replace('\'', '"'), Map.of()));
   }
 
-  private static JsonNode sent(CrawlUser who, CrawlRequest ask) {
-    CrawlResponse answer = ask.sendConfirming(who::send);
+  private static JsonNode sent(CrawlUser user, CrawlRequest ask) {
+    CrawlResponse answer = ask.sendConfirming(user::send);
     if (!answer.isSuccessful()) {
       throw new IllegalStateException(ask + "\n" + answer);
     }

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @DisplayName("A first-time user of the demo")
 class DemoContentTest {
   private static final PartnershipId MK = new PartnershipId("mk-together");
-  private static final TenantUser MANAGER = who("grace-adeyemi");
+  private static final TenantUser MANAGER = user("grace-adeyemi");
   private static final String REVIEW = "review-1";
   private static final String ASKED = "agency-information";
 
@@ -138,7 +138,7 @@ class DemoContentTest {
   void a_live_review_is_summarised_with_its_limit_outcome_and_publication() {
     assertThat(
             queries
-                .read(who("grace-adeyemi"), request -> new ReviewSummaryQuery(request).read())
+                .read(user("grace-adeyemi"), request -> new ReviewSummaryQuery(request).read())
                 .orElseThrow()
                 .reviews())
         .filteredOn(review -> !review.imported() && review.published().isPresent())
@@ -156,7 +156,7 @@ class DemoContentTest {
     demo.close();
   }
 
-  private static TenantUser who(String person) {
+  private static TenantUser user(String person) {
     return new TenantUser(MK, new PersonId(person));
   }
 
@@ -183,7 +183,7 @@ class DemoContentTest {
     var half =
         casework
             .returns()
-            .view(who("colin-west"), new ReturnLocator(theCase, REVIEW, ASKED, "cnwl"))
+            .view(user("colin-west"), new ReturnLocator(theCase, REVIEW, ASKED, "cnwl"))
             .orElseThrow();
     assertTrue(half.sent().isEmpty());
     assertEquals(2, half.saved().size());
@@ -269,7 +269,7 @@ class DemoContentTest {
         casework.minutes().waiting(MANAGER).stream().map(MinutesView.Waiting::back).toList());
     assertEquals(
         List.of(false),
-        casework.minutes().waiting(who("david-oyelaran")).stream()
+        casework.minutes().waiting(user("david-oyelaran")).stream()
             .map(MinutesView.Waiting::back)
             .toList());
   }
@@ -280,7 +280,7 @@ class DemoContentTest {
   void has_something_to_do_in_a_case_in_every_role(String person) {
     ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
     assertFalse(
-        casework.lists().work(who(person), workFilter, 1).due().rows().stream()
+        casework.lists().work(user(person), workFilter, 1).due().rows().stream()
             .filter(row -> row.task().isPresent())
             .toList()
             .isEmpty());
@@ -289,7 +289,7 @@ class DemoContentTest {
   @Test
   void finds_each_task_once_on_the_home_page() {
     List<List<Object>> tasks =
-        casework.home().view(who("owen-pritchard")).orElseThrow().tasks().dated().stream()
+        casework.home().view(user("owen-pritchard")).orElseThrow().tasks().dated().stream()
             .map(row -> List.<Object>of(row.reference(), row.stepName(), row.owesName()))
             .toList();
 

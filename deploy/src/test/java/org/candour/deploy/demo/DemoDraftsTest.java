@@ -39,9 +39,9 @@ class DemoDraftsTest {
   private static final String REVIEW = "review-1";
   private static final String REPORT = "review-report";
   private static final LocalDate CLOSES = LocalDate.of(2026, 6, 30);
-  private static final TenantUser MANAGER = who("angela-dunn");
-  private static final TenantUser REVIEWER = who("celia-norris");
-  private static final TenantUser MEMBER = who("jo-stanton");
+  private static final TenantUser MANAGER = user("angela-dunn");
+  private static final TenantUser REVIEWER = user("celia-norris");
+  private static final TenantUser MEMBER = user("jo-stanton");
 
   private static DemoFixture demo;
   private static Casework casework;
@@ -59,7 +59,7 @@ class DemoDraftsTest {
     demo.close();
   }
 
-  private static TenantUser who(String person) {
+  private static TenantUser user(String person) {
     return new TenantUser(new PartnershipId("dudley"), new PersonId(person));
   }
 
@@ -79,7 +79,7 @@ class DemoDraftsTest {
     Outcome<DocumentsView> outcome =
         casework.documents().execute(user, reference, command, CommandOptions.now());
     if (outcome instanceof Outcome.Refused<DocumentsView> refused) {
-      return refused.reasons().stream().map(Reason::says).toList();
+      return refused.reasons().stream().map(Reason::message).toList();
     }
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
     return List.of();
@@ -129,12 +129,12 @@ class DemoDraftsTest {
     assertThat(last.event().agency()).contains("west-midlands-police");
     assertThat(tasks(MEMBER, reference)).isEmpty();
 
-    long place = last.entry().place();
+    long sequence = last.entry().sequence();
     assertThat(
             refusals(
                 MEMBER,
                 reference,
-                new CommentCommand.AnswerComment(REVIEW, REPORT, place, true, "")))
+                new CommentCommand.AnswerComment(REVIEW, REPORT, sequence, true, "")))
         .singleElement()
         .asString()
         .startsWith("Only ");
@@ -142,7 +142,7 @@ class DemoDraftsTest {
             refusals(
                 REVIEWER,
                 reference,
-                new CommentCommand.AnswerComment(REVIEW, REPORT, place, false, "")))
+                new CommentCommand.AnswerComment(REVIEW, REPORT, sequence, false, "")))
         .containsExactly("Enter why the comment is not accepted.");
     for (Comments.Comment open :
         report.comments().stream().filter(Comments.Comment::awaitsAnswer).toList()) {
@@ -150,7 +150,8 @@ class DemoDraftsTest {
               refusals(
                   REVIEWER,
                   reference,
-                  new CommentCommand.AnswerComment(REVIEW, REPORT, open.entry().place(), true, "")))
+                  new CommentCommand.AnswerComment(
+                      REVIEW, REPORT, open.entry().sequence(), true, "")))
           .isEmpty();
     }
     assertThat(tasks(REVIEWER, reference)).isEmpty();
@@ -159,7 +160,7 @@ class DemoDraftsTest {
   @Test
   void a_body_that_is_sent_a_draft_sees_only_that_version_marked_as_a_draft() {
     String reference = reference("Kenneth Bolam");
-    TenantUser committeeMember = who("yasmin-holt");
+    TenantUser committeeMember = user("yasmin-holt");
     assertThat(
             casework
                 .documents()
@@ -218,7 +219,7 @@ class DemoDraftsTest {
         new ErasureCommand.Erase(
             List.of(
                 new ErasureCommand.Erase.Answer(
-                    comment.entry().place(), CommentEvent.DraftCommented.TEXT)),
+                    comment.entry().sequence(), CommentEvent.DraftCommented.TEXT)),
             "It names a neighbour.");
 
     assertThat(casework.cases().execute(MANAGER, reference, erase, options))
@@ -245,7 +246,7 @@ class DemoDraftsTest {
                     "safeguarding-adult-review",
                     "document-management-review")
                 .orElseThrow()
-                .says())
+                .passages())
         .contains(new Passage.Heading("Response to the terms of reference"));
   }
 }

@@ -99,7 +99,7 @@ public final class LearningFixture implements AutoCloseable {
     seeder = new DemoSeeder(null, provisioner, casework, documents, clock);
   }
 
-  public static TenantUser who(String partnership, String person) {
+  public static TenantUser user(String partnership, String person) {
     return new TenantUser(new PartnershipId(partnership), new PersonId(person));
   }
 

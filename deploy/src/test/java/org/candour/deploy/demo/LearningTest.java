@@ -3,7 +3,7 @@ package org.candour.deploy.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.candour.deploy.demo.LearningFixture.REVIEW;
-import static org.candour.deploy.demo.LearningFixture.who;
+import static org.candour.deploy.demo.LearningFixture.user;
 import static org.candour.deploy.publication.PublishingCase.done;
 import static org.candour.deploy.publication.PublishingCase.refusal;
 
@@ -64,11 +64,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("database")
 @DisplayName("Findings, bulletins, learning events and courses")
 class LearningTest {
-  private static final TenantUser MANAGER = who("dudley", "angela-dunn");
-  private static final TenantUser TRAINER = who("dudley", "tessa-crane");
-  private static final TenantUser SCHOOL = who("dudley", "peter-lowe");
-  private static final TenantUser POLICE = who("dudley", "jo-stanton");
-  private static final TenantUser MK_MANAGER = who("mk-together", "grace-adeyemi");
+  private static final TenantUser MANAGER = user("dudley", "angela-dunn");
+  private static final TenantUser TRAINER = user("dudley", "tessa-crane");
+  private static final TenantUser SCHOOL = user("dudley", "peter-lowe");
+  private static final TenantUser POLICE = user("dudley", "jo-stanton");
+  private static final TenantUser MK_MANAGER = user("mk-together", "grace-adeyemi");
   private static final Map<String, String> REPLY =
       Map.of("knowledge", "a-lot", "practice", "no", "example", "It helped.");
 
@@ -208,7 +208,7 @@ class LearningTest {
     assertThat(earlier.similarWording().get(0).item().text())
         .startsWith("Ring people who live alone");
     assertThat(earlier.similarWording().get(0).words()).contains("live", "alone", "hospital");
-    assertThat(search(who("mk-together", "sunil-mehra"), "self-neglect", ""))
+    assertThat(search(user("mk-together", "sunil-mehra"), "self-neglect", ""))
         .as("a member who reads none of them")
         .isEmpty();
     assertThat(search(MANAGER, "", "Hoarding")).as("another partnership").isEmpty();
@@ -253,11 +253,12 @@ class LearningTest {
         .containsExactlyInAnyOrder(
             tuple("neglect", 1), tuple("exploitation", 0), tuple("preventing-harm", 0));
 
-    long place = learning(MANAGER, reference).entries().get(0).finding().orElseThrow().place();
+    long sequence =
+        learning(MANAGER, reference).entries().get(0).finding().orElseThrow().sequence();
     onCase(
         reference,
         new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(place, LearningEvent.FINDING)),
+            List.of(new ErasureCommand.Erase.Answer(sequence, LearningEvent.FINDING)),
             "It is wrong."));
     assertThat(search(TRAINER, "babies", "")).isEmpty();
   }
@@ -281,7 +282,7 @@ class LearningTest {
     onCase(
         reference,
         new CorrectionCommand.Correct(
-            learning(MANAGER, reference).entries().get(0).finding().orElseThrow().place(),
+            learning(MANAGER, reference).entries().get(0).finding().orElseThrow().sequence(),
             CorrectionEvent.Corrected.WITHDRAWN,
             new Value.YesNo(true)));
     assertThat(search(MANAGER, "recording", "")).isEmpty();
@@ -381,7 +382,7 @@ class LearningTest {
   void the_review_group_sends_the_bulletin_of_a_concluded_review() {
     String reference = fixture.demoCase(MK_MANAGER, "Maureen Oakes");
     fixture.run(
-        who("mk-together", "susan-bright"),
+        user("mk-together", "susan-bright"),
         """
         - { by: grace-adeyemi, case of: Maureen Oakes }
         - { do: prepare-release, review: review-1, step: learning-bulletin, title: When care ends, summary: Visit within a week. }
@@ -396,7 +397,7 @@ class LearningTest {
                 .orElseThrow()
                 .isDone())
         .isTrue();
-    assertThat(casework.sharing().awaiting(who("mk-together", "nina-calloway")))
+    assertThat(casework.sharing().awaiting(user("mk-together", "nina-calloway")))
         .extracting(SharedLearning::title)
         .containsExactly("When care ends");
     assertThat(fixture.publicPage.site(MK_MANAGER.partnership()).orElseThrow().releases())
@@ -467,7 +468,7 @@ class LearningTest {
   })
   void every_partnership_can_record_good_practice_teach_it_and_send_a_bulletin(
       String partnership, String person, String checker) {
-    TenantUser manager = who(partnership, person);
+    TenantUser manager = user(partnership, person);
     if (!manager.equals(MK_MANAGER)) {
       fixture.open(manager);
     }
@@ -770,11 +771,12 @@ class LearningTest {
     assertThat(casework.surveys().open("Not one", "short").status())
         .isEqualTo(SurveyService.Status.CLOSED);
 
-    long place = learning(TRAINER, reference).course().orElseThrow().participants().get(1).place();
+    long sequence =
+        learning(TRAINER, reference).course().orElseThrow().participants().get(1).place();
     onCase(
         reference,
         new CorrectionCommand.Correct(
-            place, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
+            sequence, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
     assertThat(casework.surveys().open("dudley", secret).status())
         .as("once their participant is removed")
         .isEqualTo(SurveyService.Status.CLOSED);

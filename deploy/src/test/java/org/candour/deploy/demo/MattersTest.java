@@ -378,7 +378,7 @@ class MattersTest {
         .filter(
             entry ->
                 entry.effective()
-                    && entry.what() instanceof ProgressEvent.StepDone done
+                    && entry.event() instanceof ProgressEvent.StepDone done
                     && done.step().equals("panel-meets"))
         .count();
   }
@@ -445,7 +445,7 @@ class MattersTest {
   private static String refusal(Outcome<CaseView> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
     return ((Outcome.Refused<CaseView>) outcome)
-        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   private static Value text() {

@@ -178,10 +178,10 @@ class PeriodReportTest {
             .reference();
     String name =
         casework.cases().view(MK, reference).orElseThrow().history().stream()
-            .flatMap(entry -> Stream.ofNullable(entry.what().answers().get("subject-name")))
+            .flatMap(entry -> Stream.ofNullable(entry.event().answers().get("subject-name")))
             .findFirst()
             .orElseThrow()
-            .words();
+            .displayText();
     done(
         casework
             .cases()
@@ -417,11 +417,11 @@ class PeriodReportTest {
         casework.cases().view(MK, reference).orElseThrow().history().stream()
             .flatMap(
                 entry ->
-                    entry.what().answers().entrySet().stream()
-                        .filter(answer -> answer.getValue().words().contains("Audit the"))
+                    entry.event().answers().entrySet().stream()
+                        .filter(answer -> answer.getValue().displayText().contains("Audit the"))
                         .map(
                             answer ->
-                                new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())))
+                                new ErasureCommand.Erase.Answer(entry.sequence(), answer.getKey())))
             .toList();
     done(
         casework
@@ -460,7 +460,7 @@ class PeriodReportTest {
             .offered()
             .get(0)
             .file()
-            .place();
+            .sequence();
     long draft =
         done(fixture.publications.execute(
                 KENT,

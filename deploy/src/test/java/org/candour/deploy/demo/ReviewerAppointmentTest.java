@@ -72,8 +72,8 @@ import org.junit.jupiter.api.Test;
 class ReviewerAppointmentTest {
   private static final Instant START = Instant.parse("2026-06-10T09:00:00Z");
   private static final PartnershipId MK = new PartnershipId("mk-together");
-  private static final TenantUser MANAGER = who("grace-adeyemi");
-  private static final TenantUser REVIEWER = who("miriam-aldous");
+  private static final TenantUser MANAGER = user("grace-adeyemi");
+  private static final TenantUser REVIEWER = user("miriam-aldous");
   private static final String REVIEW = "review-1";
   private static final String PROMISE = "Keep a promise to the family";
   private static final AtomicLong MILLIS = new AtomicLong();
@@ -141,7 +141,7 @@ class ReviewerAppointmentTest {
     return runScript(line -> !line.path("do").asText().equals("record-cost"));
   }
 
-  private static TenantUser who(String person) {
+  private static TenantUser user(String person) {
     return new TenantUser(MK, new PersonId(person));
   }
 
@@ -160,7 +160,7 @@ class ReviewerAppointmentTest {
   private static String refusal(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
     return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   private long addCandidate(String name, String address, long pence) {
@@ -182,7 +182,7 @@ class ReviewerAppointmentTest {
             criteria));
     DemoScriptRunner.requireSuccess(choose(name));
     List<Candidate> all = review(MANAGER).commission().candidates();
-    return all.get(all.size() - 1).place();
+    return all.get(all.size() - 1).sequence();
   }
 
   private Outcome<?> choose(String name) {
@@ -191,7 +191,7 @@ class ReviewerAppointmentTest {
     return casework
         .cases()
         .execute(
-            who("susan-bright"),
+            user("susan-bright"),
             reference,
             new ProgressCommand.DoStep(
                 REVIEW, "best-value", Optional.empty(), Optional.empty(), answers),
@@ -240,7 +240,7 @@ class ReviewerAppointmentTest {
     assertThat(history)
         .contains("Which method do you propose")
         .doesNotContain("Howard Teale", "lower quote", "knows the subject", "Legal advice");
-    assertThat(review(who("susan-bright")).commission().candidates()).hasSize(2);
+    assertThat(review(user("susan-bright")).commission().candidates()).hasSize(2);
   }
 
   @Test
@@ -260,7 +260,7 @@ class ReviewerAppointmentTest {
         .extracting(Step::id)
         .containsExactly("overspend-escalated");
 
-    Optional<Long> fee = costs.of(CostKind.COMMITMENT).findFirst().map(Costs.Line::place);
+    Optional<Long> fee = costs.of(CostKind.COMMITMENT).findFirst().map(Costs.Line::sequence);
     done(MANAGER, cost(CostKind.INVOICE, 200_000, fee));
     assertThat(review(MANAGER).commission().costs().total()).isEqualTo(850_000);
     assertThat(refusal(execute(MANAGER, cost(CostKind.CREDIT, 900_000, Optional.empty()))))
@@ -285,7 +285,7 @@ class ReviewerAppointmentTest {
     assertThat(review(MANAGER).reviewers())
         .extracting(CommissionView.Reviewer::standing)
         .containsExactly(CommissionView.Standing.ENDED, CommissionView.Standing.INVITED);
-    TenantUser ivo = who("ivo");
+    TenantUser ivo = user("ivo");
     DemoScriptRunner.requireSuccess(
         casework.invitationAcceptance().acceptInvitation(ivo, AccountProfile.DEMO, link.secret()));
 
@@ -308,8 +308,8 @@ class ReviewerAppointmentTest {
     removeReviewer();
     casework
         .invitationAcceptance()
-        .acceptInvitation(who("una"), AccountProfile.DEMO, link.secret());
-    assertThat(casework.partnerships().resolveCaller(who("una"))).isEmpty();
+        .acceptInvitation(user("una"), AccountProfile.DEMO, link.secret());
+    assertThat(casework.partnerships().resolveCaller(user("una"))).isEmpty();
   }
 
   private long addCandidateWithinBudget(String address) {
@@ -351,7 +351,7 @@ class ReviewerAppointmentTest {
 
   @Test
   void an_open_promise_moves_to_the_work_list_of_whoever_is_named_as_the_family_contact() {
-    TenantUser lead = who("nina-calloway");
+    TenantUser lead = user("nina-calloway");
     assertThat(ownTasks(lead)).doesNotContain(PROMISE);
 
     DemoScriptRunner.requireSuccess(
@@ -377,7 +377,7 @@ class ReviewerAppointmentTest {
   @Test
   void reporting_an_appointment_that_breaks_a_rule_invites_no_one() {
     done(MANAGER, cost(CostKind.CREDIT, 500_000, Optional.empty()));
-    long notIndependent = review(MANAGER).commission().candidates().get(1).place();
+    long notIndependent = review(MANAGER).commission().candidates().get(1).sequence();
     CommandOptions report =
         new CommandOptions(
             EntryBasis.REPORT,

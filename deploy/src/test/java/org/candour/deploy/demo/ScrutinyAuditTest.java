@@ -119,7 +119,7 @@ class ScrutinyAuditTest {
 
   private static String refusal(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
-    return ((Outcome.Refused<?>) outcome).reasons().get(0).says();
+    return ((Outcome.Refused<?>) outcome).reasons().get(0).message();
   }
 
   private void complete(TenantUser user, String audit, int position) {
@@ -150,7 +150,7 @@ class ScrutinyAuditTest {
 
   private Stream<String> history(TenantUser user, String reference) {
     return casework.cases().view(user, reference).orElseThrow().history().stream()
-        .map(entry -> entry.what().toString());
+        .map(entry -> entry.event().toString());
   }
 
   private static List<String> references(ScrutinyAuditView.Work work) {
@@ -195,9 +195,9 @@ class ScrutinyAuditTest {
           AuditedDecision.of(whole.assessment().reviews().get(0)).orElseThrow().status();
       List<String> reasons =
           whole.history().stream()
-              .filter(entry -> entry.what() instanceof DecisionEvent)
-              .flatMap(entry -> entry.what().answers().values().stream())
-              .map(Value::words)
+              .filter(entry -> entry.event() instanceof DecisionEvent)
+              .flatMap(entry -> entry.event().answers().values().stream())
+              .map(Value::displayText)
               .filter(text -> text.length() > 30)
               .toList();
 
@@ -217,7 +217,7 @@ class ScrutinyAuditTest {
         assertThat(
                 audits.file(IMRAN, audit, sampled.position(), file.id(), attachments).isPresent())
             .isEqualTo(paper);
-        assertThat(paper && file.place() > decision.place().orElseThrow()).isFalse();
+        assertThat(paper && file.sequence() > decision.sequence().orElseThrow()).isFalse();
         files += paper ? 1 : 0;
       }
     }
@@ -394,7 +394,7 @@ class ScrutinyAuditTest {
                         GRACE,
                         audit,
                         new CorrectionCommand.Correct(
-                            matter.assessment().plan().recommendations().get(0).place(),
+                            matter.assessment().plan().recommendations().get(0).sequence(),
                             ActionPlanEvent.Recommended.TEXT,
                             new Value.Text("Nothing.")),
                         CommandOptions.now())))
@@ -493,7 +493,7 @@ class ScrutinyAuditTest {
         .isPresent();
     assertThat(audits.report(user("kent", "joanna-reeve"), next.previous().get(0).audit()))
         .isEmpty();
-    long sample = casework.scrutiny().samples(DIANE).orElseThrow().get(0).place();
+    long sample = casework.scrutiny().samples(DIANE).orElseThrow().get(0).sequence();
     assertThat(
             casework.scrutiny().sample(DIANE, sample).orElseThrow().repeated().orElseThrow().same())
         .isTrue();
@@ -519,7 +519,7 @@ class ScrutinyAuditTest {
                     PartnershipJournal.of(request).journal().entries().stream()
                         .flatMap(
                             entry ->
-                                entry.what() instanceof AppointmentEvent.Appointed made
+                                entry.event() instanceof AppointmentEvent.Appointed made
                                         && made.person().equals(IMRAN.person())
                                     ? Stream.of(made.appointment())
                                     : Stream.<String>empty())
@@ -629,7 +629,7 @@ class ScrutinyAuditTest {
                       audit,
                       new SaveScrutinyReport("", "Why none?", List.of("Check the threshold."), 0))
                   .revision()));
-      assertThat(audits.paper(chair, audit).orElseThrow().says().toString())
+      assertThat(audits.paper(chair, audit).orElseThrow().passages().toString())
           .contains("no decided reviews");
 
       ScrutinyAuditView.Work work =

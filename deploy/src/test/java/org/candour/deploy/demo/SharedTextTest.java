@@ -144,7 +144,7 @@ class SharedTextTest {
   void is_checked_in_an_action_its_correction_and_its_files() throws IOException {
     String reference = refer("Tamsin Yaxley");
     assertThat(refusal(action(reference, "Visit Tamsin.", NOW))).contains("“Tamsin”");
-    long place = done(action(reference, "Visit the family.", NOW)).history().size();
+    long sequence = done(action(reference, "Visit the family.", NOW)).history().size();
     assertThat(
             refusal(
                 casework
@@ -153,7 +153,7 @@ class SharedTextTest {
                         UNIT,
                         reference,
                         new CorrectionCommand.Correct(
-                            place,
+                            sequence,
                             ActionPlanEvent.ActionAgreed.TEXT,
                             new Value.Text("Visit the Yaxleys.")),
                         NOW)))
@@ -259,7 +259,7 @@ class SharedTextTest {
 
     CaseView after = done(casework.cases().execute(UNIT, reference, erase, NOW));
 
-    assertThat(after.assessment().plan().actions().get(0).what().words())
+    assertThat(after.assessment().plan().actions().get(0).description().displayText())
         .isEqualTo("Visit " + Redactor.MARKER + " with Joanne Tranter.");
     assertThat(sharedFindings())
         .contains(Redactor.MARKER + " was not heard.")
@@ -321,22 +321,22 @@ class SharedTextTest {
         .allSatisfy(
             view -> {
               assertThat(view.history())
-                  .filteredOn(entry -> entry.what().attachedFile().isPresent())
+                  .filteredOn(entry -> entry.event().attachedFile().isPresent())
                   .hasSize(1);
               assertThat(view.history())
                   .noneMatch(
                       entry ->
-                          entry.what() instanceof CommissionEvent
-                              || entry.what() instanceof FamilyEvent);
+                          entry.event() instanceof CommissionEvent
+                              || entry.event() instanceof FamilyEvent);
               Sitting sitting =
                   view.history().stream()
-                      .flatMap(entry -> entry.what().basedOnSitting().stream())
+                      .flatMap(entry -> entry.event().basedOnSitting().stream())
                       .findFirst()
                       .orElseThrow();
               assertThat(
                       casework
                           .meetings()
-                          .view(view.caller().who(), sitting.body(), sitting.meeting())
+                          .view(view.caller().user(), sitting.body(), sitting.meeting())
                           .orElseThrow()
                           .status()
                           .items())

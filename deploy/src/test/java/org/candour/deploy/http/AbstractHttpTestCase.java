@@ -28,9 +28,9 @@ abstract class AbstractHttpTestCase extends BrowserTest {
     assertTrue(answer.body().contains("govuk-template"), answer::toString);
   }
 
-  static void assertSays(int status, String words, RawHttpResponse answer) {
+  static void assertSays(int status, String text, RawHttpResponse answer) {
     assertPage(status, answer);
-    assertTrue(answer.body().contains(words), () -> words + "\n" + answer.body());
+    assertTrue(answer.body().contains(text), () -> text + "\n" + answer.body());
   }
 
   static String last(String path) {

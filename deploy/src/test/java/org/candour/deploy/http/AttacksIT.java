@@ -415,13 +415,13 @@ class AttacksIT extends AbstractHttpTestCase {
     return trial(stockport, "stockport");
   }
 
-  private static RawHttpResponse trial(RawHttpUser who, String partnership) {
+  private static RawHttpResponse trial(RawHttpUser user, String partnership) {
     return RawHttpResponse.send(
         baseUrl(),
         "POST /api/partnerships/"
             + partnership
             + "/frameworks/trial HTTP/1.1\nContent-Type: application/yaml\nAuthorization: Bearer "
-            + who.bearer(),
+            + user.bearer(),
         "partnership: x");
   }
 

@@ -15,10 +15,10 @@ record DecidedCasePages(String aCase, String meeting, String item) {
   static final String DUDLEY = "/partnerships/dudley";
 
   /** Creates the case in one partnership, answering every text question with this text. */
-  static DecidedCasePages in(RawHttpUser dudley, String words) {
+  static DecidedCasePages in(RawHttpUser dudley, String text) {
     String then = TestClock.now().minus(Duration.ofDays(14)).toString();
     String happened = "'basis': 'report', 'happened': '" + then + "'";
-    String w = "'" + words + "'";
+    String w = "'" + text + "'";
     RawHttpResponse made =
         done(
             dudley,

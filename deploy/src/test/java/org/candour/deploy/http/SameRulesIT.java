@@ -33,7 +33,7 @@ class SameRulesIT extends AbstractHttpTestCase {
   }
 
   private record Refusal(
-      String words,
+      String text,
       Binds binds,
       Supplier<RawHttpResponse> page,
       Function<String, RawHttpResponse> api) {}
@@ -45,15 +45,15 @@ class SameRulesIT extends AbstractHttpTestCase {
         .map(
             refusal ->
                 DynamicTest.dynamicTest(
-                    refusal.words(),
+                    refusal.text(),
                     () -> {
-                      assertSays(422, refusal.words(), refusal.page().get());
+                      assertSays(422, refusal.text(), refusal.page().get());
                       RawHttpResponse current = refusal.api().apply(CURRENT);
                       assertThat(current.status()).isEqualTo(422);
-                      assertThat(current.body()).contains(refusal.words());
+                      assertThat(current.body()).contains(refusal.text());
                       RawHttpResponse released = refusal.api().apply(RELEASED);
                       assertThat(released.status()).isIn(200, 422);
-                      assertThat(released.body().contains(refusal.words()))
+                      assertThat(released.body().contains(refusal.text()))
                           .as(released.body())
                           .isEqualTo(refusal.binds() == Binds.EVERY_VERSION);
                     }));

@@ -195,7 +195,7 @@ class NoticeDeliveryTest {
           view.history().stream()
               .filter(
                   entry ->
-                      entry.what() instanceof StepDone stepDone && stepDone.notice().isPresent())
+                      entry.event() instanceof StepDone stepDone && stepDone.notice().isPresent())
               .toList();
       assertEquals(1, given.size());
       assertEquals(new AtInstant(later), given.get(0).metadata().happened());

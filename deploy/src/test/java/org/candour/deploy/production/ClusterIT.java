@@ -161,8 +161,8 @@ class ClusterIT {
       asked++;
     }
     long since = Duration.between(begun, Instant.now()).toSeconds();
-    int most = 300 + 2 * (int) since + 3; // the limit refills by two a second
-    assertTrue(asked > 300 && asked <= most, asked + " in " + since + " seconds");
+    int maximum = 300 + 2 * (int) since + 3; // the limit refills by two a second
+    assertTrue(asked > 300 && asked <= maximum, asked + " in " + since + " seconds");
   }
 
   /**

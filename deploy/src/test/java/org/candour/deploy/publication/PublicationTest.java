@@ -73,10 +73,10 @@ class PublicationTest {
     withBoard.signedOff("Nia Alder was seven.", "whole");
     review.signedOff("Nia Alder was seven.", "whole");
 
-    assertThat(withBoard.casework.referredTexts().list(withBoard.who("mo")).orElseThrow())
+    assertThat(withBoard.casework.referredTexts().list(withBoard.user("mo")).orElseThrow())
         .extracting(ReferredText::matched)
         .containsExactly(withBoard.reference);
-    assertThat(review.casework.referredTexts().list(review.who("mo")).orElseThrow()).isEmpty();
+    assertThat(review.casework.referredTexts().list(review.user("mo")).orElseThrow()).isEmpty();
   }
 
   @Test
@@ -130,7 +130,7 @@ class PublicationTest {
         .isEqualTo("“Report shown to the family” has not been recorded for every family member.");
     done(
         review.publications.execute(
-            review.who("mo"),
+            review.user("mo"),
             review.reference,
             new PublicationCommand.PublishRelease(
                 REVIEW, STEP, review.draft(), false, address, Map.of()),
@@ -284,7 +284,7 @@ class PublicationTest {
     assertThat(refusal(review.submit("mo", ""))).contains("second person");
     done(review.submit("dee", ""));
 
-    assertThat(review.casework.reports().tasks(review.who("dee")))
+    assertThat(review.casework.reports().tasks(review.user("dee")))
         .extracting(ReportTask::name)
         .containsExactly("Check and confirm the publication");
     assertThat(refusal(review.confirm("mo"))).contains("Only the person it was sent to");
@@ -294,7 +294,7 @@ class PublicationTest {
     done(review.prepare("Child B", report));
     assertThat(refusal(review.publish(false, "https://www.example.org/a")))
         .contains("second person must confirm");
-    assertThat(review.publications.view(review.who("kit"), review.reference)).isEmpty();
+    assertThat(review.publications.view(review.user("kit"), review.reference)).isEmpty();
   }
 
   @Test
@@ -306,7 +306,7 @@ class PublicationTest {
     assertThat(refusal(review.publish(false, "http://www.example.org/a"))).contains("https://");
     done(review.publish(false, "https://www.example.org/a"));
     assertThat(review.publicPage.site(review.partnership)).isEmpty();
-    done(review.publicPage.turn(review.who("mo"), true));
+    done(review.publicPage.turn(review.user("mo"), true));
     assertThat(review.publicRow().address()).isEqualTo("https://www.example.org/a");
     assertThat(review.publicRow().files()).isEmpty();
   }
@@ -384,7 +384,7 @@ class PublicationTest {
         .casework
         .retention()
         .execute(
-            review.who("mo"),
+            review.user("mo"),
             new RetainedRecordId.Case(review.reference),
             new RetentionCommand.EraseRecord(),
             CommandOptions.now());
@@ -413,10 +413,11 @@ class PublicationTest {
 
   @Test
   void only_the_business_unit_has_the_switch_and_a_sandbox_has_no_page() {
-    assertThat(refusal(review.publicPage.turn(review.who("dee"), true)))
+    assertThat(refusal(review.publicPage.turn(review.user("dee"), true)))
         .contains("Only the business unit");
     PublishingCase sandbox = new PublishingCase(installation, "-sandbox");
-    assertThat(refusal(sandbox.publicPage.turn(sandbox.who("mo"), true))).contains("practice area");
+    assertThat(refusal(sandbox.publicPage.turn(sandbox.user("mo"), true)))
+        .contains("practice area");
     assertThat(sandbox.publicPage.site(sandbox.partnership)).isEmpty();
   }
 
@@ -424,7 +425,7 @@ class PublicationTest {
   void a_release_is_not_found_under_another_partnership() {
     review.published();
     PublishingCase other = new PublishingCase(installation);
-    done(other.publicPage.turn(other.who("mo"), true));
+    done(other.publicPage.turn(other.user("mo"), true));
 
     assertThat(
             other
@@ -451,7 +452,8 @@ class PublicationTest {
                 .casework
                 .cases()
                 .queries()
-                .read(review.who("mo"), request -> new ReviewSummaryQuery(request).read().counted())
+                .read(
+                    review.user("mo"), request -> new ReviewSummaryQuery(request).read().counted())
                 .orElseThrow())
         .singleElement()
         .matches(summary -> FullReviews.concluded(summary).isEmpty());

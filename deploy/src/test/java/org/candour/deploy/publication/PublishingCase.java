@@ -175,14 +175,14 @@ public final class PublishingCase {
                 ? casework
                     .matters()
                     .open(
-                        who("mo"),
+                        user("mo"),
                         "appraisal",
                         Map.of("title", new Value.Text("The year")),
                         CommandOptions.now())
                 : casework
                     .cases()
                     .refer(
-                        who("mo"),
+                        user("mo"),
                         new ReferralCommand.Refer(
                             "appraisal",
                             "council",
@@ -211,11 +211,11 @@ public final class PublishingCase {
             new PersonCommand.NamePerson(person, Sentence.capitalise(id)),
             new AppointmentCommand.Appoint(
                 person, "council", holding, from, Optional.empty(), Map.of()))) {
-      done(casework.people().execute(who("mo"), command, CommandOptions.now()));
+      done(casework.people().execute(user("mo"), command, CommandOptions.now()));
     }
   }
 
-  public TenantUser who(String person) {
+  public TenantUser user(String person) {
     return new TenantUser(partnership, new PersonId(person));
   }
 
@@ -235,7 +235,7 @@ public final class PublishingCase {
   public long attach(String step, Optional<String> document, String name, byte[] content) {
     try {
       return done(attachments.attach(
-              who("mo"),
+              user("mo"),
               new AttachmentTarget.InCase(
                   reference,
                   Optional.of(new ReviewStepKey(REVIEW, step)),
@@ -243,27 +243,27 @@ public final class PublishingCase {
                   document),
               new IncomingFile(name, new ByteArrayInputStream(content)),
               CommandOptions.now()))
-          .place();
+          .sequence();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  public Outcome<?> eraseFile(long place) {
+  public Outcome<?> eraseFile(long sequence) {
     return attachments.erase(
-        who("mo"),
+        user("mo"),
         new AttachmentTarget.InCase(reference),
-        place,
+        sequence,
         "It is wrong.",
         CommandOptions.now());
   }
 
-  public void markAwaitingScan(long place) {
+  public void markAwaitingScan(long sequence) {
     String id =
         attachments
-            .list(who("mo"), new AttachmentTarget.InCase(reference))
+            .list(user("mo"), new AttachmentTarget.InCase(reference))
             .orElseThrow()
-            .at(place)
+            .at(sequence)
             .orElseThrow()
             .id();
     store.inTransactionWithRetry(
@@ -276,8 +276,8 @@ public final class PublishingCase {
   }
 
   public Outcome<CaseView> record(String person, CaseCommand command, CommandOptions options) {
-    String tag = casework.cases().view(who(person), reference).orElseThrow().tag();
-    return casework.cases().execute(who(person), reference, command, options.withVersionTag(tag));
+    String tag = casework.cases().view(user(person), reference).orElseThrow().tag();
+    return casework.cases().execute(user(person), reference, command, options.withVersionTag(tag));
   }
 
   public static CaseCommand step(String id, Map<String, Value> answers) {
@@ -302,11 +302,11 @@ public final class PublishingCase {
   }
 
   public Outcome<PublicationView> execute(String person, PublicationCommand command) {
-    return publications.execute(who(person), reference, command, CommandOptions.now());
+    return publications.execute(user(person), reference, command, CommandOptions.now());
   }
 
   public PublicationView view(String person) {
-    return publications.view(who(person), reference).orElseThrow();
+    return publications.view(user(person), reference).orElseThrow();
   }
 
   public ReleaseView release() {
@@ -365,7 +365,7 @@ public final class PublishingCase {
     long report = signedOff("Child A was seven.", "whole");
     confirmed("Child A", report);
     waitDays(7);
-    done(publicPage.turn(who("mo"), true));
+    done(publicPage.turn(user("mo"), true));
     done(publish(true, ""));
     return report;
   }
@@ -395,7 +395,7 @@ public final class PublishingCase {
   /** Returns why a command was refused, as one text. */
   public static String refusal(Outcome<?> outcome) {
     if (outcome instanceof Outcome.Refused<?> refused) {
-      return refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+      return refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
     }
     throw new AssertionError("Not refused: " + outcome.getClass().getSimpleName());
   }

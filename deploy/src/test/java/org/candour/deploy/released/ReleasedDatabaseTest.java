@@ -96,10 +96,10 @@ class ReleasedDatabaseTest {
               .view(reader, reference)
               .orElseThrow(() -> new AssertionError(reference + " does not open"));
       // The sample lists what this reader sees, which leaves out a scrutineer's drafts.
-      List<Long> visible = view.history().stream().map(JournalEntry::place).toList();
+      List<Long> visible = view.history().stream().map(JournalEntry::sequence).toList();
       List<StoredEntry> entries =
           store.inTransaction(tx -> tx.journals().of(reader.partnership(), view.id())).stream()
-              .filter(entry -> visible.contains(entry.place()))
+              .filter(entry -> visible.contains(entry.sequence()))
               .toList();
 
       assertThat(entries)

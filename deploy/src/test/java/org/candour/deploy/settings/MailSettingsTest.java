@@ -73,9 +73,9 @@ class MailSettingsTest {
         "none");
   }
 
-  private static void assertRefused(String says, String... more) {
+  private static void assertRefused(String message, String... more) {
     String refused =
         String.valueOf(assertThrows(StartupException.class, () -> with(more)).getMessage());
-    assertTrue(refused.contains(says), refused);
+    assertTrue(refused.contains(message), refused);
   }
 }

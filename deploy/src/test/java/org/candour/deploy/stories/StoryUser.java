@@ -191,18 +191,18 @@ final class StoryUser {
   }
 
   /** Asserts that the page does not contain the text. */
-  void readsNothingOf(String words) {
-    assertTrue(!page.locator("main").innerText().contains(words), page.url());
+  void readsNothingOf(String text) {
+    assertTrue(!page.locator("main").innerText().contains(text), page.url());
   }
 
   /** Reloads the page until it contains the text, unless it refreshes itself. */
-  void waitsFor(String words) {
-    Polling.until(page.url() + " says “" + words + "”", () -> saysOrReloads(words));
+  void waitsFor(String text) {
+    Polling.until(page.url() + " says “" + text + "”", () -> saysOrReloads(text));
     checkAccessibility();
   }
 
-  private boolean saysOrReloads(String words) {
-    if (page.locator("main").innerText().contains(words)) {
+  private boolean saysOrReloads(String text) {
+    if (page.locator("main").innerText().contains(text)) {
       return true;
     }
     if (scripts && page.locator("[data-look-again]").count() > 0) {

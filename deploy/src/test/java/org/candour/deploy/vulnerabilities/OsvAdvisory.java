@@ -66,13 +66,13 @@ record OsvAdvisory(
   }
 
   private static String summary(JsonNode json) {
-    String words = sanitise(json.path("summary").asText());
-    words = words.isEmpty() ? sanitise(json.path("details").asText()) : words;
-    return words.length() <= LONG ? words : words.substring(0, LONG - 1) + "…";
+    String text = sanitise(json.path("summary").asText());
+    text = text.isEmpty() ? sanitise(json.path("details").asText()) : text;
+    return text.length() <= LONG ? text : text.substring(0, LONG - 1) + "…";
   }
 
   /** Reduces the text to one line without terminal control characters, because it is untrusted. */
-  private static String sanitise(String words) {
-    return words.replaceAll("[\\p{Cntrl}\\p{Cf}\\s]+", " ").strip();
+  private static String sanitise(String text) {
+    return text.replaceAll("[\\p{Cntrl}\\p{Cf}\\s]+", " ").strip();
   }
 }

@@ -142,6 +142,6 @@ record ActionEventMapper(CommandContext context, PartnershipData.Journal journal
 
   /** Returns the next number. Withdrawn items keep their numbers. */
   private long nextNumber(Class<? extends JournalEvent> kind) {
-    return journal.entries().stream().filter(entry -> kind.isInstance(entry.what())).count() + 1;
+    return journal.entries().stream().filter(entry -> kind.isInstance(entry.event())).count() + 1;
   }
 }

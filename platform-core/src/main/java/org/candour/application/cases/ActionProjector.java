@@ -24,9 +24,9 @@ final class ActionProjector implements CaseListener {
 
   /** Returns whether an entry may affect the action projection of its case. */
   private static boolean affectsActions(JournalEntry entry) {
-    return entry.what() instanceof ActionEvent
-        || entry.what() instanceof CorrectionEvent.Corrected
-        || entry.what() instanceof ReviewEvent.CaseSetAside;
+    return entry.event() instanceof ActionEvent
+        || entry.event() instanceof CorrectionEvent.Corrected
+        || entry.event() instanceof ReviewEvent.CaseSetAside;
   }
 
   /** Returns the projection rows for all actions of a case. */

@@ -65,7 +65,7 @@ record AgencyRequestEventMapper(
     askAgencies
         .words()
         .ifPresent(
-            words ->
+            text ->
                 all.add(
                     asking(
                         askAgencies,
@@ -73,7 +73,7 @@ record AgencyRequestEventMapper(
                             ? alreadyAsked(askAgencies)
                             : askAgencies.agencies(),
                         Optional.empty(),
-                        Map.of(AgenciesAsked.WORDS, new Value.Text(words)))));
+                        Map.of(AgenciesAsked.WORDS, new Value.Text(text)))));
     askAgencies
         .days()
         .forEach(

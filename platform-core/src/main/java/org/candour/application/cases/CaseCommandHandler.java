@@ -73,8 +73,9 @@ public record CaseCommandHandler(CommandContext context) {
   }
 
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
-  public UpdatedCase append(CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
-    Proposal proposal = context.proposal(what).notBefore(journal.entries());
+  public UpdatedCase append(
+      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
+    Proposal proposal = context.proposal(events).notBefore(journal.entries());
     Ruling ruling = ruling(row, journal, proposal);
     if (ruling instanceof Ruling.Refused refused && !context.caller().inBusinessUnit()) {
       CaseFile caseFile = context.data().asCaseFile(row.id(), journal);
@@ -82,14 +83,15 @@ public record CaseCommandHandler(CommandContext context) {
       throw new RollbackException(
           new Outcome.Refused<>(
               Engine.visibility(caseFile, assessment, context.person())
-                  .refusal(what, refused.reasons())));
+                  .refusal(events, refused.reasons())));
     }
     return write(row, journal, CommandContext.requireAccepted(ruling));
   }
 
   /** Appends events that erase values, and returns the reloaded case. */
-  public UpdatedCase erase(CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
-    return new CaseEraser(this).erase(row, journal, what);
+  public UpdatedCase erase(
+      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
+    return new CaseEraser(this).erase(row, journal, events);
   }
 
   private Ruling ruling(CaseRow row, PartnershipData.Journal journal, Proposal proposal) {
@@ -107,8 +109,8 @@ public record CaseCommandHandler(CommandContext context) {
    * the transaction or being reported.
    */
   public Optional<UpdatedCase> appendIfAccepted(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
-    Proposal proposal = context.proposal(what).notBefore(journal.entries());
+      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
+    Proposal proposal = context.proposal(events).notBefore(journal.entries());
     return ruling(row, journal, proposal) instanceof Ruling.Admitted admitted
         ? Optional.of(write(row, journal, admitted.entries()))
         : Optional.empty();
@@ -241,8 +243,8 @@ public record CaseCommandHandler(CommandContext context) {
     if (command instanceof ErasureCommand.Erase erase) {
       return new CaseEraser(this).erase(row, journal, erase);
     }
-    List<JournalEvent> what = toEvents(row, journal, command);
-    JournalEvent event = what.get(0);
+    List<JournalEvent> events = toEvents(row, journal, command);
+    JournalEvent event = events.get(0);
     if (event instanceof DecisionEvent.Agreed agreed && agreed.said().isPresent()) {
       // the agreement of the last required member also records the body's decision
       Optional<UpdatedCase> together =
@@ -255,17 +257,17 @@ public record CaseCommandHandler(CommandContext context) {
         && correction.field().equals(CorrectionEvent.Corrected.WITHDRAWN)) {
       keepReadReturn(find(row.reference()), correction.place());
     }
-    return append(row, journal, what);
+    return append(row, journal, events);
   }
 
   /**
    * An agency cannot withdraw a return that has been read. The business unit can, if it is in the
    * wrong case.
    */
-  private void keepReadReturn(RequestContext.OpenedCase opened, long place) {
+  private void keepReadReturn(RequestContext.OpenedCase opened, long sequence) {
     for (JournalEntry entry : opened.journal().entries()) {
-      if (entry.place() == place
-          && entry.what() instanceof ProgressEvent.StepDone sent
+      if (entry.sequence() == sequence
+          && entry.event() instanceof ProgressEvent.StepDone sent
           && sent.agency().isPresent()
           && !context.caller().inBusinessUnit()
           && Authority.at(context.now(), context.data().history(), opened.caseFile().appointments())

@@ -30,19 +30,19 @@ record CaseEraser(CaseCommandHandler cases) {
   }
 
   CaseCommandHandler.UpdatedCase erase(
-      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> what) {
+      CaseRow row, PartnershipData.Journal journal, List<JournalEvent> events) {
     List<JournalEntry> entries =
         CommandContext.requireAccepted(
             Engine.validate(
                 cases.context().data().asCaseFile(row.id(), journal),
-                cases.context().proposal(what).notBefore(journal.entries())));
+                cases.context().proposal(events).notBefore(journal.entries())));
     Copies copies =
         new Copies(
             cases.context().request(),
             cases.context().fileTexts(),
             row,
             journal.entries(),
-            what.stream()
+            events.stream()
                 .flatMap(
                     event ->
                         event instanceof ErasureEvent.ValuesErased erasure
@@ -53,7 +53,7 @@ record CaseEraser(CaseCommandHandler cases) {
         .context()
         .writer()
         .append(row.id(), entries, journal.head(), cases.context().caller().framework());
-    cases.context().data().eraseValues(row.id(), journal.entries(), what, cases.context().now());
+    cases.context().data().eraseValues(row.id(), journal.entries(), events, cases.context().now());
     copies.erase();
     CaseCommandHandler.UpdatedCase left = reloadAndReproject(row);
     CaseListeners.enqueueWebhooks(

@@ -136,7 +136,7 @@ public record CaseView(
   /** Returns the date the case was erased at the end of its retention period, if it was. */
   public Optional<LocalDate> erased() {
     return history.stream()
-        .filter(entry -> entry.what() instanceof RetentionEvent.RetentionEnded)
+        .filter(entry -> entry.event() instanceof RetentionEvent.RetentionEnded)
         .findFirst()
         .map(entry -> entry.metadata().happened().day());
   }
@@ -152,7 +152,7 @@ public record CaseView(
   }
 
   /** Returns a formatter for the case's entries that shows people by name. */
-  public CaseEntryFormatter words() {
+  public CaseEntryFormatter formatter() {
     return new CaseEntryFormatter(
         framework,
         assessment,

@@ -80,7 +80,7 @@ public record CaseViewBuilder(RequestContext request) {
             entry ->
                 Authority.isPersonalStatement(
                     entry, request.data().history(), request.data().appointments()))
-        .map(JournalEntry::place)
+        .map(JournalEntry::sequence)
         .collect(Collectors.toSet());
   }
 

@@ -19,9 +19,9 @@ final class ConfirmationProjector implements CaseListener {
 
   /** Returns whether the entry may change who has to confirm a meeting's record. */
   private static boolean affectsConfirmations(JournalEntry entry) {
-    return entry.what().basedOnSitting().isPresent()
-        || entry.what() instanceof RecordAnswered
-        || entry.what() instanceof CorrectionEvent.Corrected;
+    return entry.event().basedOnSitting().isPresent()
+        || entry.event() instanceof RecordAnswered
+        || entry.event() instanceof CorrectionEvent.Corrected;
   }
 
   private static List<UnconfirmedAttendanceRow> rows(CaseUpdate update) {
@@ -31,7 +31,7 @@ final class ConfirmationProjector implements CaseListener {
                 new UnconfirmedAttendanceRow(
                     update.caseId(),
                     attendance.person(),
-                    attendance.place(),
+                    attendance.sequence(),
                     attendance.at(),
                     attendance.waits()))
         .toList();

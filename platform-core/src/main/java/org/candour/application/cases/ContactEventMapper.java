@@ -59,7 +59,7 @@ record ContactEventMapper(CommandContext context, List<JournalEntry> journal) {
 
   private Stream<ContactEvent.PromiseMade> promises() {
     return journal.stream()
-        .map(JournalEntry::what)
+        .map(JournalEntry::event)
         .filter(ContactEvent.PromiseMade.class::isInstance)
         .map(ContactEvent.PromiseMade.class::cast);
   }

@@ -37,12 +37,12 @@ record CorrectionEventMapper(CommandContext context, PartnershipData.Journal jou
         answerRecord.answer() == RecordAnswered.Answer.RIGHT
             && KnownEntry.upTo(Instant.MAX, journal.entries()).stream()
                 .filter(
-                    known -> known.place() == answerRecord.place() && known.awaitsConfirmation())
+                    known -> known.sequence() == answerRecord.place() && known.awaitsConfirmation())
                 .anyMatch(
                     known ->
                         context.caller().inBusinessUnit()
                             || known
-                                .what()
+                                .event()
                                 .basedOnSitting()
                                 .flatMap(Sitting::chair)
                                 .equals(Optional.of(context.person())));

@@ -20,7 +20,7 @@ final class DuplicateReportCheck implements CaseListener {
   @Override
   public void onAppend(CommandContext context, CaseUpdate update) {
     if (update.appended().stream()
-        .map(JournalEntry::what)
+        .map(JournalEntry::event)
         .anyMatch(event -> event instanceof ReviewEvent || event instanceof CorrectionEvent)) {
       PeriodReportStatus.of(update.after(), update.journal())
           .ifPresent(report -> check(context, update.caseId(), report));

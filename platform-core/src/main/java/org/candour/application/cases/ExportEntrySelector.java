@@ -31,8 +31,9 @@ public record ExportEntrySelector(CaseView view, Optional<JournalEntry> decision
     JournalEntry decided = decision.get();
     Set<Long> shown = new HashSet<>();
     return view.history().stream()
-        .filter(e -> e.place() <= decided.place() || follows(e.what(), decided.what(), shown))
-        .peek(e -> shown.add(e.place()))
+        .filter(
+            e -> e.sequence() <= decided.sequence() || follows(e.event(), decided.event(), shown))
+        .peek(e -> shown.add(e.sequence()))
         .toList();
   }
 

@@ -17,7 +17,7 @@ final class FamilyEventMapper {
     if (command instanceof FamilyCommand.AddRelative add) {
       long added =
           journal.stream()
-              .filter(entry -> entry.what() instanceof FamilyEvent.RelativeAdded)
+              .filter(entry -> entry.event() instanceof FamilyEvent.RelativeAdded)
               .count();
       return new FamilyEvent.RelativeAdded(Family.relativeId(added + 1), add.details());
     }

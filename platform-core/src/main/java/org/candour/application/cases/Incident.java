@@ -50,7 +50,7 @@ public record Incident(Facts facts) {
       CaseView view, ReviewStatus review, Map<String, Value> referral) {
     Facts answers = new Facts(referral).with(view.assessment().facts().values());
     return Stream.concat(
-            review.type().referral().asks().stream().map(PathwayQuestion::field),
+            review.type().referral().questions().stream().map(PathwayQuestion::field),
             view.framework().facts().values().stream().filter(Incident::isAccount))
         .filter(field -> field.kind() == FieldKind.NARRATIVE)
         .filter(field -> answers.of(field.id()) instanceof Value.Text)
@@ -58,7 +58,8 @@ public record Incident(Facts facts) {
         .map(
             field ->
                 new Account(
-                    isAccount(field) ? "" : field.label(), field.words(answers.of(field.id()))));
+                    isAccount(field) ? "" : field.label(),
+                    field.displayText(answers.of(field.id()))));
   }
 
   private static boolean isAccount(Field field) {

@@ -54,15 +54,15 @@ public final class LearningProjector implements CaseListener {
   }
 
   private static boolean isLearning(JournalEntry entry) {
-    return entry.what() instanceof LearningEvent
-        || entry.what() instanceof ActionPlanEvent.Recommended;
+    return entry.event() instanceof LearningEvent
+        || entry.event() instanceof ActionPlanEvent.Recommended;
   }
 
   private static boolean affectsLearning(JournalEntry entry) {
     return isLearning(entry)
-        || entry.what() instanceof PublicationEvent.ReleaseWithdrawn
-        || entry.what() instanceof CorrectionEvent.Corrected
-        || entry.what() instanceof ReviewEvent.CaseSetAside;
+        || entry.event() instanceof PublicationEvent.ReleaseWithdrawn
+        || entry.event() instanceof CorrectionEvent.Corrected
+        || entry.event() instanceof ReviewEvent.CaseSetAside;
   }
 
   private static List<FindingRow> findings(
@@ -89,7 +89,7 @@ public final class LearningProjector implements CaseListener {
               made.recommendation(),
               made.review(),
               true,
-              journal.dayOf(made.place()),
+              journal.dayOf(made.sequence()),
               journal.themesOf(made.recommendation()),
               false,
               false,

@@ -31,7 +31,7 @@ final class ListedCaseCheck implements CaseListener {
     List<Reason> reasons = new ArrayList<>();
     for (JournalEntry entry : update.appended()) {
       for (String question : questions) {
-        if (entry.what().answers().get(question) instanceof Value.Text text) {
+        if (entry.event().answers().get(question) instanceof Value.Text text) {
           CaseReferences.in(text.text()).stream()
               .filter(reference -> !isOpenCase(context.request(), reference))
               .forEach(reference -> reasons.add(notFound(question, reference)));

@@ -46,7 +46,7 @@ record ProgressEventMapper(CommandContext context, CaseRow row) {
    * can still record it alone, and the engine flags that.
    */
   private void refuseTickForRelease(ProgressCommand.DoStep command) {
-    if (context.terms().allowsGaps() || context.terms().basis() == EntryBasis.REPORT) {
+    if (context.options().allowsGaps() || context.options().basis() == EntryBasis.REPORT) {
       return;
     }
     LoadedCase loaded = context.data().cases().load(row, context.now());

@@ -15,7 +15,7 @@ final class ReportTaskProjector implements CaseListener {
   @Override
   public void onAppend(CommandContext context, CaseUpdate update) {
     for (JournalEntry entry : update.appended()) {
-      if (entry.what() instanceof PublicationEvent event) {
+      if (entry.event() instanceof PublicationEvent event) {
         context
             .tx()
             .repository(ReportTaskRepository.class)
@@ -26,7 +26,7 @@ final class ReportTaskProjector implements CaseListener {
                 event.review() + "/" + Integer.toHexString(event.step().hashCode()),
                 ReleaseStatus.of(event.review(), event.step(), update.journal()).assignee());
       }
-      if (entry.what() instanceof ReportEvent.ReportSectionRequested request) {
+      if (entry.event() instanceof ReportEvent.ReportSectionRequested request) {
         context
             .tx()
             .repository(ReportTaskRepository.class)
@@ -37,7 +37,7 @@ final class ReportTaskProjector implements CaseListener {
                     + ReportTaskRepository.SECTION
                     + Integer.toHexString(request.section().hashCode()),
                 Optional.of(request.author()));
-      } else if (entry.what() instanceof ReportEvent event) {
+      } else if (entry.event() instanceof ReportEvent event) {
         context
             .tx()
             .repository(ReportTaskRepository.class)

@@ -54,7 +54,7 @@ public record ReturnReadCheck(
         .map(page -> request.tx().requests().reads(request.partnership(), opened.row().id(), page))
         .takeWhile(rows -> !rows.isEmpty() && !rows.get(0).at().isBefore(from))
         .flatMap(List::stream)
-        .filter(row -> !row.at().isBefore(from) && !row.refused() && ANSWERS.contains(row.what()))
+        .filter(row -> !row.at().isBefore(from) && !row.refused() && ANSWERS.contains(row.kind()))
         .filter(row -> isDecisionMaker(row.person(), agency))
         .map(AccessLogRow::at)
         .min(Instant::compareTo);

@@ -31,7 +31,7 @@ record ReviewEventMapper(CommandContext context, PartnershipData.Journal journal
     }
     long reviews =
         journal.entries().stream()
-            .filter(e -> e.what() instanceof ReviewEvent.ReviewOpened)
+            .filter(e -> e.event() instanceof ReviewEvent.ReviewOpened)
             .count();
     events.add(
         new ReviewEvent.ReviewOpened(

@@ -19,7 +19,7 @@ final class ScrutinyReportCheck implements CaseListener {
   public void onAppend(CommandContext context, CaseUpdate update) {
     Optional<String> step =
         update.after().matter().flatMap(matter -> ScrutinyRules.of(matter.type()).report());
-    List<JournalEvent> events = update.appended().stream().map(JournalEntry::what).toList();
+    List<JournalEvent> events = update.appended().stream().map(JournalEntry::event).toList();
     if (events.stream()
             .anyMatch(
                 event ->

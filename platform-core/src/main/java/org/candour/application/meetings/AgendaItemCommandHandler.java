@@ -122,7 +122,7 @@ record AgendaItemCommandHandler(
               work.accept(
                   work.bodyFile(current, Optional.of(status.meeting())),
                   current,
-                  inBody.get(0).what()));
+                  inBody.get(0).event()));
     }
     PartnershipData.Journal after = work.append(journal, inBody);
     work.cases().append(row, ofCase, List.of(inCase));

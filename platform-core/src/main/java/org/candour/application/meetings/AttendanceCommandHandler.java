@@ -196,7 +196,7 @@ record AttendanceCommandHandler(MeetingCommandHandler work, String meeting) {
   private Map<String, EventTime> concluded(PartnershipData.Journal journal) {
     Map<String, EventTime> concluded = new LinkedHashMap<>();
     for (JournalEntry entry : journal.entries()) {
-      if (entry.what() instanceof ItemConcluded itemConcluded
+      if (entry.event() instanceof ItemConcluded itemConcluded
           && itemConcluded.meeting().equals(meeting)) {
         concluded.put(itemConcluded.item(), entry.metadata().happened());
       }

@@ -24,10 +24,10 @@ public record BodyJournal(CommandContext context, String body) {
   }
 
   /** Appends erasure events and erases the values, if the engine accepts them. */
-  public void erase(List<JournalEvent> what) {
+  public void erase(List<JournalEvent> events) {
     MeetingCommandHandler handler =
         new MeetingCommandHandler(new CaseCommandHandler(context), body);
-    handler.erase(handler.journal(), what);
+    handler.erase(handler.journal(), events);
   }
 
   /** Erases single values. A value about a case needs access to that case, and no hold on it. */

@@ -14,7 +14,7 @@ import org.candour.engine.validation.KnownEntry;
  *
  * @param text the scrutineer's text; empty if erased
  */
-public record Challenge(long place, EventTime since, String text) {
+public record Challenge(long sequence, EventTime since, String text) {
 
   /** Returns the unanswered challenges in a case journal. */
   public static List<Challenge> unanswered(List<JournalEntry> journal) {
@@ -22,20 +22,20 @@ public record Challenge(long place, EventTime since, String text) {
         KnownEntry.upTo(Instant.MAX, journal).stream().filter(KnownEntry::isActive).toList();
     List<Long> answered =
         known.stream()
-            .map(KnownEntry::what)
+            .map(KnownEntry::event)
             .filter(ChallengeAnswered.class::isInstance)
             .map(event -> ((ChallengeAnswered) event).place())
             .toList();
     return known.stream()
         .filter(
-            k -> k.what() instanceof ScrutinyNoted n && n.note() == ScrutinyNoted.Note.CHALLENGE)
-        .filter(k -> !answered.contains(k.place()))
-        .map(k -> new Challenge(k.place(), k.happened(), text(k)))
+            k -> k.event() instanceof ScrutinyNoted n && n.note() == ScrutinyNoted.Note.CHALLENGE)
+        .filter(k -> !answered.contains(k.sequence()))
+        .map(k -> new Challenge(k.sequence(), k.happened(), text(k)))
         .toList();
   }
 
   private static String text(KnownEntry known) {
-    Value value = known.what().answers().get(ScrutinyNoted.TEXT);
+    Value value = known.event().answers().get(ScrutinyNoted.TEXT);
     return value != null && value.open() instanceof Value.Text text ? text.text() : "";
   }
 }

@@ -45,7 +45,7 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
     return KnownEntry.upTo(Instant.MAX, file.caseFile().journal()).stream()
         .filter(
             known ->
-                known.what().basedOnSitting().filter(sitting -> isOf(item, sitting)).isPresent())
+                known.event().basedOnSitting().filter(sitting -> isOf(item, sitting)).isPresent())
         .reduce((first, second) -> second)
         .map(known -> warnings(known, file))
         .orElse(List.of());
@@ -62,9 +62,9 @@ record ItemOutcomeWarnings(RequestContext request, MeetingStatus meeting) {
           "To record it again, open the case and put it on the agenda of this or another meeting.");
     }
     return file.assessment().findings().stream()
-        .filter(finding -> finding.place() == last.place())
+        .filter(finding -> finding.sequence() == last.sequence())
         .map(Attention::reason)
-        .map(reason -> reason.says())
+        .map(reason -> reason.message())
         .distinct()
         .toList();
   }

@@ -116,12 +116,12 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     return eraseValues(journal, PersonalValueEraser.toEvent(erase, journal.entries()));
   }
 
-  PartnershipData.Journal eraseValues(PartnershipData.Journal journal, ValuesErased what) {
-    what.erased().stream()
+  PartnershipData.Journal eraseValues(PartnershipData.Journal journal, ValuesErased event) {
+    event.erased().stream()
         .flatMap(value -> MeetingRecords.casesOf(value, journal.entries()).stream())
         .distinct()
         .forEach(this::requireNotesErasable);
-    return erase(journal, List.of(what));
+    return erase(journal, List.of(event));
   }
 
   /**
@@ -139,13 +139,13 @@ record MeetingCommandHandler(CaseCommandHandler cases, String body) {
     }
   }
 
-  PartnershipData.Journal erase(PartnershipData.Journal journal, List<JournalEvent> what) {
+  PartnershipData.Journal erase(PartnershipData.Journal journal, List<JournalEvent> events) {
 
     append(
         journal,
         CommandContext.requireAccepted(
-            Engine.validate(bodyFile(journal, Optional.empty()), change().proposal(what))));
-    change().data().eraseValues(subject(), journal.entries(), what, now());
+            Engine.validate(bodyFile(journal, Optional.empty()), change().proposal(events))));
+    change().data().eraseValues(subject(), journal.entries(), events, now());
     return journal();
   }
 

@@ -53,7 +53,7 @@ record MeetingDateAdvisor(RequestContext request) {
                     .flatMap(
                         openedCase ->
                             following(openedCase.assessment(), item.review(), item.step(), day))
-                    .map(says -> "Case " + row.reference() + ": " + says));
+                    .map(message -> "Case " + row.reference() + ": " + message));
   }
 
   private Stream<String> closed(LocalDate day) {

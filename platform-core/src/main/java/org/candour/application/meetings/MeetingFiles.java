@@ -28,7 +28,7 @@ public record MeetingFiles(RequestContext request) {
     return journal(body).entries().stream()
         .filter(
             e ->
-                e.what() instanceof MeetingFileAttached meetingFileAttached
+                e.event() instanceof MeetingFileAttached meetingFileAttached
                     && meetingFileAttached.meeting().equals(meeting))
         .toList();
   }
@@ -38,18 +38,18 @@ public record MeetingFiles(RequestContext request) {
   }
 
   /** Rolls back the command if the file may not be attached to the meeting. */
-  public static void validate(CommandContext context, String body, MeetingFileAttached what) {
-    MeetingCommandHandler handler = entries(context, body, what.meeting());
-    accept(handler, handler.journal(), what);
+  public static void validate(CommandContext context, String body, MeetingFileAttached event) {
+    MeetingCommandHandler handler = entries(context, body, event.meeting());
+    accept(handler, handler.journal(), event);
   }
 
   /** Attaches the file and returns the sequence number of the entry. */
-  public static long attach(CommandContext context, String body, MeetingFileAttached what) {
-    MeetingCommandHandler handler = entries(context, body, what.meeting());
+  public static long attach(CommandContext context, String body, MeetingFileAttached event) {
+    MeetingCommandHandler handler = entries(context, body, event.meeting());
     PartnershipData.Journal journal = handler.journal();
-    List<JournalEntry> admitted = accept(handler, journal, what);
+    List<JournalEntry> admitted = accept(handler, journal, event);
     handler.append(journal, admitted);
-    return admitted.get(0).place();
+    return admitted.get(0).sequence();
   }
 
   private static MeetingCommandHandler entries(
@@ -61,7 +61,7 @@ public record MeetingFiles(RequestContext request) {
   }
 
   private static List<JournalEntry> accept(
-      MeetingCommandHandler handler, PartnershipData.Journal journal, MeetingFileAttached what) {
-    return handler.accept(handler.bodyFile(journal, Optional.of(what.meeting())), journal, what);
+      MeetingCommandHandler handler, PartnershipData.Journal journal, MeetingFileAttached event) {
+    return handler.accept(handler.bodyFile(journal, Optional.of(event.meeting())), journal, event);
   }
 }

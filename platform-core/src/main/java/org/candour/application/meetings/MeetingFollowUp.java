@@ -134,7 +134,7 @@ record MeetingFollowUp(MeetingCommandHandler work) {
     return journal.entries().stream()
         .anyMatch(
             entry ->
-                entry.what() instanceof ProgressEvent.StepDone earlier
+                entry.event() instanceof ProgressEvent.StepDone earlier
                     && earlier.review().equals(done.review())
                     && earlier.step().equals(done.step())
                     && entry.metadata().happened().day().equals(day));

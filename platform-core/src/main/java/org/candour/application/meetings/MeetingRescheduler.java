@@ -173,7 +173,7 @@ record MeetingRescheduler(
     return work.change().request().reads(row.id(), ReviewType.OF_CASE)
         ? new Reason(
             reason.kind(),
-            "Case " + row.reference() + ": " + reason.says(),
+            "Case " + row.reference() + ": " + reason.message(),
             reason.remedy(),
             reason.rule(),
             reason.field())

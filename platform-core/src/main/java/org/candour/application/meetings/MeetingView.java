@@ -62,7 +62,7 @@ public record MeetingView(
   /** Returns the viewer's own response, or empty if they are not invited. */
   public Optional<Invitee> ownResponse() {
     return expected.stream()
-        .filter(invitee -> invitee.person().equals(caller.who().person()))
+        .filter(invitee -> invitee.person().equals(caller.user().person()))
         .findFirst();
   }
 

@@ -209,14 +209,14 @@ record MeetingViewBuilder(RequestContext request) {
 
   /** Selects this meeting's entries, except those about hidden items. */
   private static boolean isVisible(JournalEntry entry, MeetingStatus status) {
-    if (!AgendaItemVisibility.meeting(entry.what()).equals(Optional.of(status.meeting()))) {
+    if (!AgendaItemVisibility.meeting(entry.event()).equals(Optional.of(status.meeting()))) {
       return false;
     }
-    return AgendaItemVisibility.item(entry.what())
+    return AgendaItemVisibility.item(entry.event())
         .map(
             item ->
                 status.item(item).isPresent()
-                    && (!(entry.what() instanceof AgendaEvent.ItemConcluded)
+                    && (!(entry.event() instanceof AgendaEvent.ItemConcluded)
                         || status
                             .item(item)
                             .flatMap(ItemStanding::concluded)

@@ -48,7 +48,7 @@ import org.candour.engine.validation.Authority;
  * body's journal and, where a rule depends on them, the open cases.
  */
 public record RecurringDutyCalculator(
-    PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+    PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   /** The pseudo-step of a deadline row for a required meeting. No duty has this id. */
   public static final String MEETING = "next meeting";
 
@@ -81,7 +81,7 @@ public record RecurringDutyCalculator(
             || duties.stream().anyMatch(duty -> mayDo(framework, by, duty));
     List<JournalEntry> visible =
         new BodyVisibility(by, member)
-            .history(journal.entries(), entry -> entry.what() instanceof DutyEvent.DutyDone);
+            .history(journal.entries(), entry -> entry.event() instanceof DutyEvent.DutyDone);
     return new BodyView(
         framework,
         body,
@@ -134,14 +134,14 @@ public record RecurringDutyCalculator(
     List<Long> takenBack =
         journal.stream()
             .filter(JournalEntry::effective)
-            .map(JournalEntry::what)
+            .map(JournalEntry::event)
             .filter(Corrected.class::isInstance)
             .map(event -> ((Corrected) event).place())
             .toList();
     return journal.stream()
-        .filter(e -> e.what() instanceof DutyEvent.DutyDone)
-        .filter(e -> (e.effective() && !takenBack.contains(e.place())) == counted)
-        .sorted(Comparator.comparing(JournalEntry::place).reversed())
+        .filter(e -> e.event() instanceof DutyEvent.DutyDone)
+        .filter(e -> (e.effective() && !takenBack.contains(e.sequence())) == counted)
+        .sorted(Comparator.comparing(JournalEntry::sequence).reversed())
         .toList();
   }
 
@@ -149,7 +149,7 @@ public record RecurringDutyCalculator(
     DutyHistory known = DutyHistory.in(body, journal, LondonTime.dayOf(now));
     DutyHistory own =
         tx.partnerships()
-            .find(p)
+            .find(partnership)
             .map(
                 storedPartnership ->
                     known.beginning(LondonTime.dayOf(storedPartnership.openedAt())))
@@ -173,7 +173,7 @@ public record RecurringDutyCalculator(
         .isPresent()) {
       return scrutinised(type);
     }
-    return tx.repository(MatterRepository.class).ofType(p, type).stream()
+    return tx.repository(MatterRepository.class).ofType(partnership, type).stream()
         .filter(row -> row.status().equals("concluded"))
         .flatMap(row -> data.cases().load(row, now).assessment().matter().stream())
         .filter(matter -> matter.closed().isEmpty())
@@ -187,12 +187,12 @@ public record RecurringDutyCalculator(
    */
   private List<LocalDate> scrutinised(String type) {
     List<LocalDate> days = new ArrayList<>();
-    for (CaseRow row : tx.repository(MatterRepository.class).ofType(p, type)) {
+    for (CaseRow row : tx.repository(MatterRepository.class).ofType(partnership, type)) {
       if (!row.status().equals(JournalWriter.MISTAKE)) {
         List<JournalEntry> journal = data.cases().load(row, now).journal().entries();
         days.addAll(Diary.oneToOnes(journal));
         journal.stream()
-            .filter(entry -> entry.what() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted)
+            .filter(entry -> entry.event() instanceof ScrutinyAuditEvent.ScrutinyReportSubmitted)
             .forEach(entry -> days.add(entry.metadata().happened().day()));
       }
     }
@@ -220,7 +220,7 @@ public record RecurringDutyCalculator(
   /** Assesses every open case. These contain all live reviews and recent occasions. */
   private List<Assessment> openCases() {
     List<Assessment> all = new ArrayList<>();
-    List<CaseRow> rows = tx.cases().openAfter(p, "", PageOfCases.SIZE);
+    List<CaseRow> rows = tx.cases().openAfter(partnership, "", PageOfCases.SIZE);
     while (!rows.isEmpty()) {
       rows.forEach(
           row ->
@@ -230,7 +230,7 @@ public record RecurringDutyCalculator(
                           row.id(), data.journal(JournalSubject.ofCase(row.id()), row.id())),
                       now,
                       now)));
-      rows = tx.cases().openAfter(p, rows.get(rows.size() - 1).id(), PageOfCases.SIZE);
+      rows = tx.cases().openAfter(partnership, rows.get(rows.size() - 1).id(), PageOfCases.SIZE);
     }
     return all;
   }
@@ -251,8 +251,10 @@ public record RecurringDutyCalculator(
     Stream<DueRow> duties =
         dutyStatuses(framework, body, history).stream()
             .flatMap(recurring -> row(recurring, recurring.id()).stream());
-    tx.journals().begin(p, Ids.ofBody(body), "body");
-    tx.dueDates().replace(p, Ids.ofBody(body), Stream.concat(meetings, duties).distinct().toList());
+    tx.journals().begin(partnership, Ids.ofBody(body), "body");
+    tx.dueDates()
+        .replace(
+            partnership, Ids.ofBody(body), Stream.concat(meetings, duties).distinct().toList());
   }
 
   private static boolean hasRecurringWork(Framework framework, String body) {

@@ -41,14 +41,14 @@ record AppointmentBackfill(PartnershipJournal work) {
 
   /** Writes the entries. Returns false if a journal already exists or there is nothing to write. */
   boolean run() {
-    List<AppointmentRow> rows = work.tx().appointments().all(work.p());
+    List<AppointmentRow> rows = work.tx().appointments().all(work.partnership());
     PartnershipData.Journal journal = work.journal();
     Optional<Framework> framework = work.data().history().on(LondonTime.dayOf(work.now()));
     if (!journal.entries().isEmpty() || rows.isEmpty() || framework.isEmpty()) {
       return false;
     }
     List<JournalEntry> entries = new ArrayList<>();
-    for (PersonRow person : work.tx().appointments().people(work.p())) {
+    for (PersonRow person : work.tx().appointments().people(work.partnership())) {
       add(
           entries,
           framework.get(),
@@ -56,8 +56,8 @@ record AppointmentBackfill(PartnershipJournal work) {
               person.person(), Map.of(PersonNamed.NAME, new Value.Text(person.name()))));
     }
     rows.forEach(row -> add(entries, framework.get(), appointed(row)));
-    new JournalWriter(work.p(), work.tx(), work.now())
-        .append(Ids.ofPartnership(work.p()), entries, journal.head(), framework.get());
+    new JournalWriter(work.partnership(), work.tx(), work.now())
+        .append(Ids.ofPartnership(work.partnership()), entries, journal.head(), framework.get());
     return true;
   }
 
@@ -84,7 +84,7 @@ record AppointmentBackfill(PartnershipJournal work) {
             work.data().calendar().version());
     entries.add(
         new JournalEntry(
-            JournalSubject.ofPartnership(work.p().value()),
+            JournalSubject.ofPartnership(work.partnership().value()),
             entries.size() + 1L,
             metadata,
             event,

@@ -98,7 +98,7 @@ public class InitialAppointmentService {
 
   private static String reasons(Outcome<?> outcome) {
     return outcome instanceof Outcome.Refused<?> refused
-        ? refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "))
+        ? refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" "))
         : "";
   }
 
@@ -109,17 +109,18 @@ public class InitialAppointmentService {
     Framework framework =
         authority
             .framework()
-            .orElseThrow(() -> new IllegalStateException(work.p() + " has no framework in force"));
+            .orElseThrow(
+                () -> new IllegalStateException(work.partnership() + " has no framework in force"));
     List<First> strangers =
         people.stream().filter(first -> !roster.hasHeld(first.holds().person())).toList();
     if (strangers.isEmpty() || !authority.businessUnitMembers().isEmpty()) {
       return false;
     }
-    List<JournalEvent> what = strangers.stream().flatMap(first -> events(work, first)).toList();
+    List<JournalEvent> events = strangers.stream().flatMap(first -> events(work, first)).toList();
     AtInstant now = new AtInstant(work.now());
     work.append(
         journal,
-        new Proposal(what, now, work.now(), Actor.SERVICE, EntryBasis.ACT, Optional.empty()),
+        new Proposal(events, now, work.now(), Actor.SERVICE, EntryBasis.ACT, Optional.empty()),
         true,
         framework);
     return true;

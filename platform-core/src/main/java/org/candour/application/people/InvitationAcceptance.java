@@ -112,7 +112,7 @@ public record InvitationAcceptance(CommandRunner runner) {
     return journal
         .tx()
         .repository(ProvisioningRepository.class)
-        .link(journal.p(), secret.hash())
+        .link(journal.partnership(), secret.hash())
         .filter(link -> !journal.data().closed());
   }
 
@@ -171,7 +171,7 @@ public record InvitationAcceptance(CommandRunner runner) {
     if (!invitedPerson.isPending()) {
       return invitedPerson.account().isPresent() ? LinkStatus.USED : LinkStatus.WITHDRAWN;
     }
-    if (link.place() != invitedPerson.place()) {
+    if (link.sequence() != invitedPerson.sequence()) {
       return LinkStatus.REPLACED;
     }
     return now.isBefore(invitedPerson.until()) ? LinkStatus.OPEN : LinkStatus.ENDED;
@@ -233,7 +233,7 @@ public record InvitationAcceptance(CommandRunner runner) {
         append(journal, profile.request(link.invited(), account), account);
     Roster roster = Engine.roster(after.entries(), Instant.MAX);
     new AccountRequestNotifier(
-            new MailEnqueuer(journal.p(), journal.tx(), journal.data(), journal.now()))
+            new MailEnqueuer(journal.partnership(), journal.tx(), journal.data(), journal.now()))
         .requested(roster.accountRequest(link.invited(), account).orElseThrow());
     return forAccount(link, roster, user.person(), profile);
   }
@@ -258,6 +258,6 @@ public record InvitationAcceptance(CommandRunner runner) {
             .orElseThrow(
                 () ->
                     new IllegalStateException(
-                        partnershipJournal.p() + " has no framework in force")));
+                        partnershipJournal.partnership() + " has no framework in force")));
   }
 }

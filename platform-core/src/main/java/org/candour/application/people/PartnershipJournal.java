@@ -57,7 +57,8 @@ import org.candour.proof.ByteString;
  * Appends to a partnership's own journal within a transaction, and updates the people and
  * appointment projections.
  */
-public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+public record PartnershipJournal(
+    PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   private static final String REASON = "reason";
 
   /** The text shown in place of an erased name. */
@@ -69,7 +70,8 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   }
 
   public PartnershipData.Journal journal() {
-    return data.journal(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p));
+    return data.journal(
+        JournalSubject.ofPartnership(partnership.value()), Ids.ofPartnership(partnership));
   }
 
   public Roster roster() {
@@ -78,21 +80,23 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
 
   /** Whether a case has ever been referred. Matters and imported history do not count. */
   public boolean hasCases() {
-    return tx.cases().any(p);
+    return tx.cases().any(partnership);
   }
 
   /** Appends the events if the engine accepts them, and otherwise rolls back. */
   public PartnershipData.Journal append(
       PartnershipData.Journal journal, Proposal proposal, boolean founding, Framework framework) {
     Proposal next = proposal.notBefore(journal.entries());
-    PeopleFile people = data.peopleFile(JournalSubject.ofPartnership(p.value()), journal, founding);
-    boolean settingUp = next.what().stream().anyMatch(PolicyEvent.class::isInstance) && !hasCases();
+    PeopleFile people =
+        data.peopleFile(JournalSubject.ofPartnership(partnership.value()), journal, founding);
+    boolean settingUp =
+        next.events().stream().anyMatch(PolicyEvent.class::isInstance) && !hasCases();
     List<JournalEntry> entries =
         CommandContext.requireAccepted(
             Engine.validate(settingUp ? people.beforeFirstCase() : people, next));
     ByteString head =
-        new JournalWriter(p, tx, now)
-            .append(Ids.ofPartnership(p), entries, journal.head(), framework);
+        new JournalWriter(partnership, tx, now)
+            .append(Ids.ofPartnership(partnership), entries, journal.head(), framework);
     List<JournalEntry> all = new ArrayList<>(journal.entries());
     all.addAll(entries);
     return projected(journal, new PartnershipData.Journal(all, head));
@@ -105,7 +109,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
   public PartnershipData.Journal erase(
       PartnershipData.Journal journal, Proposal proposal, Framework framework) {
     append(journal, proposal, false, framework);
-    data.eraseValues(Ids.ofPartnership(p), journal.entries(), proposal.what(), now);
+    data.eraseValues(Ids.ofPartnership(partnership), journal.entries(), proposal.events(), now);
     return projected(journal, journal());
   }
 
@@ -132,7 +136,7 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
               PersonRow row = row(after, person, name);
               Value then = before.names().get(person);
               if (then == null || !row.equals(row(before, person, then))) {
-                tx.appointments().upsertPerson(p, row);
+                tx.appointments().upsertPerson(partnership, row);
               }
             });
     // an appointment for a pending invitation is in no list and grants no permissions
@@ -147,10 +151,10 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
 
   private void project(Optional<AppointmentStatus> was, AppointmentStatus status) {
     if (was.isEmpty()) {
-      tx.appointments().appoint(p, AppointmentRowMapper.row(status));
+      tx.appointments().appoint(partnership, AppointmentRowMapper.row(status));
     } else if (!Objects.equals(
         AppointmentRowMapper.row(was.get()), AppointmentRowMapper.row(status))) {
-      tx.appointments().change(p, AppointmentRowMapper.row(status));
+      tx.appointments().change(partnership, AppointmentRowMapper.row(status));
     }
   }
 
@@ -219,9 +223,9 @@ public record PartnershipJournal(PartnershipId p, Store.Tx tx, PartnershipData d
 
   /** A decision on an account and its effect. Without a pending request the engine refuses it. */
   private List<JournalEvent> decision(
-      JournalEvent decision, long place, Function<AccountRequest, JournalEvent> effect) {
+      JournalEvent decision, long sequence, Function<AccountRequest, JournalEvent> effect) {
     return roster()
-        .accountRequest(place)
+        .accountRequest(sequence)
         .filter(AccountRequest::isPending)
         .map(request -> List.of(decision, effect.apply(request)))
         .orElse(List.of(decision));

@@ -122,9 +122,9 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
       PartnershipData.Journal journal,
       PeopleCommand command) {
     if (command instanceof ErasureCommand.Erase erase) {
-      ValuesErased what = PersonalValueEraser.toEvent(erase, journal.entries());
+      ValuesErased event = PersonalValueEraser.toEvent(erase, journal.entries());
       return partnershipJournal.erase(
-          journal, context.proposal(List.of(what)), context.caller().framework());
+          journal, context.proposal(List.of(event)), context.caller().framework());
     }
     return partnershipJournal.append(
         journal,
@@ -133,15 +133,15 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
         context.caller().framework());
   }
 
-  private static void notifyConfirmed(CommandContext context, Roster roster, long place) {
+  private static void notifyConfirmed(CommandContext context, Roster roster, long sequence) {
     roster
-        .accountRequest(place)
+        .accountRequest(sequence)
         .map(request -> roster.resolve(request.invited()))
         .filter(person -> roster.address(person).isPresent())
         .ifPresent(
             person ->
                 new AccountRequestNotifier(MailEnqueuer.of(context.request()))
-                    .confirmed(person, place));
+                    .confirmed(person, sequence));
   }
 
   /** Warns the person at their current address, unless the link itself goes there. */
@@ -150,7 +150,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
     String newAddress = roster.address(change.person()).orElseThrow();
     if (roster.address(person).filter(old -> !WorkEmailAddress.same(old, newAddress)).isPresent()) {
       new AccountRequestNotifier(MailEnqueuer.of(context.request()))
-          .changeStarted(person, change.place());
+          .changeStarted(person, change.sequence());
     }
   }
 
@@ -175,7 +175,7 @@ public record PeopleService(CommandRunner runner, QueryRunner queries) {
 
   static InvitedPerson latestInvitee(Roster roster) {
     return roster.invited().values().stream()
-        .max(Comparator.comparing(InvitedPerson::place))
+        .max(Comparator.comparing(InvitedPerson::sequence))
         .orElseThrow();
   }
 

@@ -139,8 +139,9 @@ public record RecoveryService(Store store, ReferenceDataCache cache, InstantSour
   private static IssuedInvitationLink issue(PartnershipJournal journal, PeopleCommand command) {
     Roster roster = append(journal, command);
     InvitedPerson invitee = PeopleService.latestInvitee(roster);
-    MailEnqueuer mail = new MailEnqueuer(journal.p(), journal.tx(), journal.data(), journal.now());
-    new AccountRequestNotifier(mail).recoveryStarted(invitee.place());
+    MailEnqueuer mail =
+        new MailEnqueuer(journal.partnership(), journal.tx(), journal.data(), journal.now());
+    new AccountRequestNotifier(mail).recoveryStarted(invitee.sequence());
     String name =
         Optional.ofNullable(roster.names().get(invitee.person()))
             .map(PartnershipJournal::displayName)

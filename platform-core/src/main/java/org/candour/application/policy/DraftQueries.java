@@ -172,7 +172,7 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
     return new TemplateView(
         policyTemplate.id(),
         policyTemplate.name(),
-        policyTemplate.says(),
+        policyTemplate.message(),
         begun,
         new PolicyText(
             texts.begun(policyTemplate.id(), templateParameters).utf8(),
@@ -225,9 +225,9 @@ record DraftQueries(RequestContext request, PolicyTextService texts) {
     return all.stream()
         .filter(
             entry ->
-                entry.what() instanceof PolicyReturned policyReturned
+                entry.event() instanceof PolicyReturned policyReturned
                     && sent.contains(policyReturned.text()))
-        .sorted(Comparator.comparing(JournalEntry::place).reversed())
+        .sorted(Comparator.comparing(JournalEntry::sequence).reversed())
         .toList();
   }
 }

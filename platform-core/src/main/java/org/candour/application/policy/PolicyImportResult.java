@@ -74,19 +74,19 @@ public record PolicyImportResult(
 
   /** Returns why confirmation is needed: the first reverted changes, and a count of the rest. */
   List<Reason> reasons() {
-    List<String> says =
+    List<String> sentences =
         new ArrayList<>(
             undoes.stream().limit(MAX_REASONS).map(PolicyImportResult::describe).toList());
-    int unlisted = undoes.size() - says.size();
+    int unlisted = undoes.size() - sentences.size();
     if (undoes.isEmpty()) {
-      says.add("Your text and a later version both change the same section.");
+      sentences.add("Your text and a later version both change the same section.");
     } else if (unlisted > 0) {
-      says.add(
+      sentences.add(
           "Your text would also undo "
               + unlisted
               + (unlisted == 1 ? " more change." : " more changes."));
     }
-    return says.stream()
+    return sentences.stream()
         .map(
             message ->
                 Reason.integrity("undoes", message)

@@ -15,7 +15,7 @@ public record SetupTaskState(boolean begun, Set<ByteString> acceptedUnchanged) {
   }
 
   /** Returns the hash that identifies a sentence. A reworded sentence has to be reviewed again. */
-  public static ByteString sentenceHash(String about, String says) {
-    return ByteString.utf8(about + "\n" + says).sha256();
+  public static ByteString sentenceHash(String about, String message) {
+    return ByteString.utf8(about + "\n" + message).sha256();
   }
 }

@@ -6,7 +6,8 @@ import org.candour.application.common.store.policy.PolicyText;
  * A bundled template adapted to a partnership. Its name, region and date are filled in, so that a
  * comparison shows only real policy differences.
  *
- * @param says one sentence on whom the template is for
+ * @param message one sentence on whom the template is for
  * @param begun whether the partnership's policy was created from it
  */
-public record TemplateView(String id, String name, String says, boolean begun, PolicyText policy) {}
+public record TemplateView(
+    String id, String name, String message, boolean begun, PolicyText policy) {}

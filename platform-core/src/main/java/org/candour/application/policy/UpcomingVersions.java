@@ -30,7 +30,7 @@ record UpcomingVersions(List<VersionView> all, PolicyTextService texts) {
     return all.stream()
         .filter(
             versionView ->
-                versionView.stands() == Status.SCHEDULED && versionView.from().isAfter(from))
+                versionView.status() == Status.SCHEDULED && versionView.from().isAfter(from))
         .filter(versionView -> base.isPresent() && versionView.version() != basedOn)
         .map(
             versionView ->
@@ -63,7 +63,7 @@ record UpcomingVersions(List<VersionView> all, PolicyTextService texts) {
     return Optional.of(ahead)
         .filter(VersionView::isAhead)
         .flatMap(versionView -> version(versionView.madeFrom()))
-        .filter(versionView -> versionView.stands() == Status.WITHDRAWN)
+        .filter(versionView -> versionView.status() == Status.WITHDRAWN)
         .flatMap(versionView -> inherited(versionView, ahead));
   }
 

@@ -108,7 +108,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     Framework current = context.caller().framework();
     Optional<Rule> rule = Optional.ofNullable(current.rules().get(confirmReading.rule()));
     String reading = rule.flatMap(Rule::assumed).orElse("");
-    ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::says).orElse(""), reading);
+    ByteString sentence = SetupTaskState.sentenceHash(rule.map(Rule::text).orElse(""), reading);
     ProvisioningRepository repository =
         queries.request().tx().repository(ProvisioningRepository.class);
     if (!repository.reviewedSentences(queries.partnership()).contains(sentence)) {
@@ -265,7 +265,7 @@ record VersionCommandHandler(DraftQueries queries, CommandContext context) {
     List<Reason> missing =
         queries
             .published(queries.base(draft))
-            .filter(base -> !context.terms().allowsGaps())
+            .filter(base -> !context.options().allowsGaps())
             .map(base -> queries.texts().unexplainedDepartures(base.text(), written.text()))
             .orElse(List.of());
     if (!missing.isEmpty()) {

@@ -95,12 +95,12 @@ record VersionQueries(
   }
 
   private VersionView view(StoredFramework stored) {
-    Status stands = status(stored);
+    Status status = status(stored);
     PolicyText text = queries.withExamples(stored);
     Optional<ProposedVersion> approved = approved(stored.version());
     return new VersionView(
         stored.version(),
-        stands,
+        status,
         stored.inForceFrom(),
         Optional.of(text),
         before(stored.version(), stored.inForceFrom()),
@@ -109,7 +109,7 @@ record VersionQueries(
         answers(stored.version()),
         queries.request().data().names(),
         false,
-        stands == Status.SCHEDULED && queries.request().caller().inBusinessUnit(),
+        status == Status.SCHEDULED && queries.request().caller().inBusinessUnit(),
         approved.stream()
             .flatMap(proposedVersion -> proposedVersion.answer().stream())
             .flatMap(answer -> answer.verdict().marks().stream())
@@ -125,12 +125,12 @@ record VersionQueries(
     return journal.stream()
         .filter(
             entry ->
-                (entry.what() instanceof PolicyApproved policyApproved
+                (entry.event() instanceof PolicyApproved policyApproved
                         && policyApproved.version() == version)
-                    || (entry.what() instanceof PolicyReturned back
+                    || (entry.event() instanceof PolicyReturned back
                         && back.version() == version
                         && queries.maySeeDrafts())
-                    || (entry.what() instanceof PolicyWithdrawn policyWithdrawn
+                    || (entry.event() instanceof PolicyWithdrawn policyWithdrawn
                         && policyWithdrawn.version() == version))
         .toList();
   }
@@ -175,18 +175,18 @@ record VersionQueries(
                 !storedFramework.inForceFrom().isAfter(proposedVersion.sent().from()))
         .filter(
             storedFramework ->
-                !withdrawnBefore(proposedVersion.entry().place(), storedFramework.version()))
+                !withdrawnBefore(proposedVersion.entry().sequence(), storedFramework.version()))
         .max(StoredFramework.IN_ORDER)
         .map(StoredFramework::version)
         .orElse(0);
   }
 
-  private boolean withdrawnBefore(long place, int version) {
+  private boolean withdrawnBefore(long sequence, int version) {
     return journal.stream()
-        .filter(entry -> entry.place() < place)
+        .filter(entry -> entry.sequence() < sequence)
         .anyMatch(
             entry ->
-                entry.what() instanceof PolicyWithdrawn policyWithdrawn
+                entry.event() instanceof PolicyWithdrawn policyWithdrawn
                     && policyWithdrawn.version() == version);
   }
 

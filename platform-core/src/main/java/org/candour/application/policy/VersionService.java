@@ -164,9 +164,9 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
             user,
             request ->
                 Optional.of(new PolicyApprovers(request).eligible(view.writers()))
-                    .filter(left -> view.stands() == Status.WAITS && left.isEmpty())
+                    .filter(left -> view.status() == Status.WAITS && left.isEmpty())
                     .map(none -> PolicyApprovers.noApproverMessage(request.caller().framework())))
-        .flatMap(says -> says);
+        .flatMap(message -> message);
   }
 
   /** Returns whether a draft is identical to its base version. */
@@ -182,7 +182,7 @@ public record VersionService(CommandRunner runner, QueryRunner queries) {
   public List<Reason> validate(TenantUser user, PolicyText policy) {
     String before =
         all(user).stream()
-            .filter(versionView -> versionView.stands() == Status.IN_FORCE)
+            .filter(versionView -> versionView.status() == Status.IN_FORCE)
             .findFirst()
             .flatMap(VersionView::policy)
             .map(PolicyText::text)

@@ -32,7 +32,7 @@ import org.candour.proof.ByteString;
  */
 public record VersionView(
     int version,
-    Status stands,
+    Status status,
     LocalDate from,
     Optional<PolicyText> policy,
     int basedOn,
@@ -53,10 +53,10 @@ public record VersionView(
     REPLACED("No longer in force"),
     WITHDRAWN("Withdrawn");
 
-    private final String words;
+    private final String text;
 
-    Status(String words) {
-      this.words = words;
+    Status(String text) {
+      this.text = text;
     }
 
     /** Returns whether the version is, was or will be in force. */
@@ -65,7 +65,7 @@ public record VersionView(
     }
 
     public String label() {
-      return words;
+      return text;
     }
   }
 
@@ -77,7 +77,7 @@ public record VersionView(
 
   /** Returns whether the version awaits approval or its effective date. */
   public boolean isAhead() {
-    return stands == Status.WAITS || stands == Status.SCHEDULED;
+    return status == Status.WAITS || status == Status.SCHEDULED;
   }
 
   /**

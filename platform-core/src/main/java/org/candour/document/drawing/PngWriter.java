@@ -120,9 +120,9 @@ record PngWriter(Graphics2D canvas, TrueTypeFont normal, TrueTypeFont bold) {
     return path;
   }
 
-  private static boolean needsShaping(String words, CmapLookup letters) {
-    return Bidi.requiresBidi(words.toCharArray(), 0, words.length())
-        || words.codePoints().anyMatch(letter -> letters.getGlyphId(letter) == 0);
+  private static boolean needsShaping(String text, CmapLookup letters) {
+    return Bidi.requiresBidi(text.toCharArray(), 0, text.length())
+        || text.codePoints().anyMatch(letter -> letters.getGlyphId(letter) == 0);
   }
 
   private static Shape outline(Drawing.Label label, ShapedText text) {
@@ -134,17 +134,17 @@ record PngWriter(Graphics2D canvas, TrueTypeFont normal, TrueTypeFont bold) {
 
   private Shape outline(Drawing.Label label) throws IOException {
     TrueTypeFont font = label.bold() ? bold : normal;
-    String words = ControlCharacters.toWhitespace(label.text()).replaceAll("\\s", " ");
-    if (needsShaping(words, font.getUnicodeCmapLookup())) {
-      Optional<ShapedText> shaped = ShapedText.of(words);
+    String wording = ControlCharacters.toWhitespace(label.text()).replaceAll("\\s", " ");
+    if (needsShaping(wording, font.getUnicodeCmapLookup())) {
+      Optional<ShapedText> shaped = ShapedText.of(wording);
       if (shaped.isPresent()) {
         return outline(label, shaped.get());
       }
-      words = "[cannot be printed]";
+      wording = "[cannot be printed]";
     }
     Path2D text = new Path2D.Double();
     int advance = 0;
-    for (int codePoint : words.codePoints().toArray()) {
+    for (int codePoint : wording.codePoints().toArray()) {
       int id = font.getUnicodeCmapLookup().getGlyphId(codePoint);
       GlyphData glyph = font.getGlyph().getGlyph(id);
       if (glyph != null) {

@@ -97,9 +97,9 @@ final class PdfTextReader {
   }
 
   /** An earlier version adds only what the latest one does not have. */
-  private void add(TextLocation location, String words, Optional<Integer> page, boolean latest) {
-    if (seen.add(location + words) || (latest && page.isPresent())) {
-      text.add(TextBlock.of(latest ? location : TextLocation.EARLIER_VERSION, words, page));
+  private void add(TextLocation location, String wording, Optional<Integer> page, boolean latest) {
+    if (seen.add(location + wording) || (latest && page.isPresent())) {
+      text.add(TextBlock.of(latest ? location : TextLocation.EARLIER_VERSION, wording, page));
     }
   }
 
@@ -128,10 +128,10 @@ final class PdfTextReader {
         continue;
       }
       if (object instanceof COSString string) {
-        String words = string.getString();
+        String text = string.getString();
         add(
             next.location(),
-            next.location() == TextLocation.LINK ? OfficeXmlReader.decodeUrl(words) : words,
+            next.location() == TextLocation.LINK ? OfficeXmlReader.decodeUrl(text) : text,
             Optional.empty(),
             latest);
       } else if (object instanceof COSArray array) {
@@ -189,17 +189,17 @@ final class PdfTextReader {
 
   private void readPage(PDPage page, int number, boolean latest) throws IOException {
     GlyphReader glyphs = new GlyphReader(page, drawnForms);
-    String words = HYPHENATION.matcher(glyphs.text()).replaceAll("\u00ad");
-    add(TextLocation.BODY, words, Optional.of(number), latest);
+    String wording = HYPHENATION.matcher(glyphs.text()).replaceAll("\u00ad");
+    add(TextLocation.BODY, wording, Optional.of(number), latest);
     if (!latest || !page.hasContents()) {
       return;
     }
     for (int i = 0; i < glyphs.inlinePictures(); i++) {
       text.addUnchecked(UncheckedKind.PICTURE);
     }
-    if (words.isBlank()) {
+    if (wording.isBlank()) {
       text.addUnchecked(UncheckedKind.SCANNED_PAGE);
-    } else if (glyphs.hasUnreadableFont() || MISMAPPED.matcher(words).find()) {
+    } else if (glyphs.hasUnreadableFont() || MISMAPPED.matcher(wording).find()) {
       text.addUnchecked(UncheckedKind.UNREADABLE_FONT);
     }
   }

@@ -99,9 +99,10 @@ final class Attachments implements AutoCloseable {
 
   private Prepared pages(FileContent file, DocumentFormat format, Set<Remark> remarks)
       throws IOException, UnreadableFileException, UnprintableFileException {
-    int most = maxPages();
+    int maximum = maxPages();
     ImportedPages imported =
-        WORKERS.run(this, file, TIME_LIMIT, content -> ImportedPages.read(content, format, most));
+        WORKERS.run(
+            this, file, TIME_LIMIT, content -> ImportedPages.read(content, format, maximum));
     remarks.addAll(imported.remarks());
     return new Prepared(imported.open(), List.of(), remarks, List.of());
   }

@@ -126,15 +126,15 @@ public record Booklet(
     INTERACTIVE("It is an interactive form or a portfolio, whose content is not on its pages."),
     CONCEALED("It has hidden content that cannot be removed from its pages.");
 
-    private final String words;
+    private final String displayText;
 
-    UnprintableReason(String words) {
-      this.words = words;
+    UnprintableReason(String text) {
+      this.displayText = text;
     }
 
     /** Returns the message for users. */
-    public String words() {
-      return words;
+    public String displayText() {
+      return displayText;
     }
   }
 }

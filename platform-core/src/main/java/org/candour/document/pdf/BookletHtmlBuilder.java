@@ -96,7 +96,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
         .addressBlock()
         .forEach(text -> out.append("<p class=\"address\">").append(escape(text)).append("</p>"));
     out.append(paper.isLetter() ? "<h1 class=\"subject\">" : "<h1 class=\"paper\">");
-    return out + escape(paper.title()) + "</h1>" + warning(paper.says(), "it");
+    return out + escape(paper.title()) + "</h1>" + warning(paper.passages(), "it");
   }
 
   private static void letterhead(StringBuilder out, Letterhead letterhead) {
@@ -200,7 +200,7 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
     return remarks.isEmpty()
         ? ""
         : "<p class=\"remarks\">"
-            + Remark.words(remarks)
+            + Remark.displayText(remarks)
             + " Open the file to see the original.</p>";
   }
 
@@ -223,10 +223,10 @@ record BookletHtmlBuilder(String title, String marking, OtherScripts scripts) {
       why.ifPresent(
           unprintableReason ->
               out.append("<br/>Not printed. ")
-                  .append(unprintableReason.words())
+                  .append(unprintableReason.displayText())
                   .append(" Open the file."));
       if (!places.get(i).remarks().isEmpty()) {
-        out.append("<br/>").append(Remark.words(places.get(i).remarks()));
+        out.append("<br/>").append(Remark.displayText(places.get(i).remarks()));
       }
       out.append("</td><td class=\"number\">");
       if (why.isEmpty()) {

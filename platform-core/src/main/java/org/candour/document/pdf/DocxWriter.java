@@ -161,7 +161,7 @@ public final class DocxWriter {
             });
     paper.addressBlock().forEach(text -> pieces.add(paragraph("Normal", text)));
     pieces.add(paragraph(paper.isLetter() ? "Subject" : "Heading1", paper.title()));
-    for (Passage passage : paper.says()) {
+    for (Passage passage : paper.passages()) {
       if (passage instanceof Passage.Words words) {
         pieces.add(paragraph("Normal", words.text()));
       } else if (passage instanceof Passage.Heading heading) {

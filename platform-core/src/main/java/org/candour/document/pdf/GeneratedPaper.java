@@ -14,19 +14,19 @@ import java.util.Optional;
 public record GeneratedPaper(
     String title,
     String marking,
-    List<Passage> says,
+    List<Passage> passages,
     String fileName,
     Optional<Letterhead> letterhead,
     List<String> addressBlock) {
 
   public GeneratedPaper {
-    says = List.copyOf(says);
+    passages = List.copyOf(passages);
     addressBlock = List.copyOf(addressBlock);
   }
 
   /** Creates a paper without a letterhead, whose file is named after its heading. */
-  public GeneratedPaper(String title, String marking, List<Passage> says) {
-    this(title, marking, says, title, Optional.empty(), List.of());
+  public GeneratedPaper(String title, String marking, List<Passage> passages) {
+    this(title, marking, passages, title, Optional.empty(), List.of());
   }
 
   /** Whether it is laid out as a letter, whose heading is a subject line. */

@@ -150,7 +150,7 @@ record OtherScripts(Typeface face) {
     return pieces;
   }
 
-  private static String image(String words, ShapedText shaped) {
+  private static String image(String text, ShapedText shaped) {
     double left = Math.min(0, shaped.outline().getBounds2D().getMinX());
     double right = Math.max(shaped.width(), shaped.outline().getBounds2D().getMaxX());
     BufferedImage image =
@@ -167,7 +167,7 @@ record OtherScripts(Typeface face) {
     return String.format(
         Locale.ROOT,
         "<img alt=\"%s\" style=\"width: %.2fem; max-width: 100%%; vertical-align: -%.2fem\" src=\"%s%s\"/>",
-        words,
+        text,
         image.getWidth() / ShapedText.SIZE,
         DESCENT,
         BookletHtmlBuilder.EMBEDDED_PNG,

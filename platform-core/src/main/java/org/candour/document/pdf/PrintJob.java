@@ -56,7 +56,7 @@ final class PrintJob {
   }
 
   void print(GeneratedPaper paper) throws IOException {
-    printText(markup.opening(paper), new TextFlow("h2", paper.says()), true, share -> {});
+    printText(markup.opening(paper), new TextFlow("h2", paper.passages()), true, share -> {});
     pdf.finish("Page", List.of());
   }
 
@@ -282,7 +282,7 @@ final class PrintJob {
             .contains(Remark.EMBEDDED_FILES);
       } catch (UnprintableFileException e) {
         if (pdf.pageCount() < end) {
-          printNotice(part, "Not printed. " + e.why().words());
+          printNotice(part, "Not printed. " + e.why().displayText());
         }
         return false;
       }

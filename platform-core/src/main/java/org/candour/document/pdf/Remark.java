@@ -16,14 +16,17 @@ public enum Remark {
   ANIMATION("Only the first frame is printed."),
   COVERED_TEXT("Text that a shape or picture may cover is left out. Open the file to read it.");
 
-  private final String words;
+  private final String displayText;
 
-  Remark(String words) {
-    this.words = words;
+  Remark(String text) {
+    this.displayText = text;
   }
 
   /** Returns the remarks as sentences for users; empty if there are none. */
-  public static String words(Collection<Remark> remarks) {
-    return remarks.stream().sorted().map(remark -> remark.words).collect(Collectors.joining(" "));
+  public static String displayText(Collection<Remark> remarks) {
+    return remarks.stream()
+        .sorted()
+        .map(remark -> remark.displayText)
+        .collect(Collectors.joining(" "));
   }
 }

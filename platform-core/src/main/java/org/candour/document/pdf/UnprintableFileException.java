@@ -9,7 +9,7 @@ final class UnprintableFileException extends Exception {
   private final UnprintableReason why;
 
   UnprintableFileException(UnprintableReason why) {
-    super(why.words());
+    super(why.displayText());
     this.why = why;
   }
 

@@ -68,7 +68,7 @@ public record AgendaItem(
   /**
    * Returns the name with its publicity, such as "Homicide reviews (exempt: about named people)".
    */
-  public String words() {
+  public String displayText() {
     String listed =
         name
             + shows.map(list -> ", listing the " + list.keyword() + " and their owners").orElse("");

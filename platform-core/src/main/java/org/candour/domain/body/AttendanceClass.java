@@ -11,10 +11,10 @@ public enum AttendanceClass {
   INVITEE("invited"),
   PRESENTER("presenting");
 
-  private final String words;
+  private final String displayText;
 
-  AttendanceClass(String words) {
-    this.words = words;
+  AttendanceClass(String text) {
+    this.displayText = text;
   }
 
   /** Returns whether attendees of this class occupy a seat. */
@@ -23,7 +23,7 @@ public enum AttendanceClass {
   }
 
   /** Returns the phrase that follows "is", such as "a member" or "in attendance". */
-  public String words() {
-    return words;
+  public String displayText() {
+    return displayText;
   }
 }

@@ -20,7 +20,7 @@ public record Chair(
     State state,
     Set<String> posts,
     Optional<String> agency,
-    String says,
+    String message,
     Set<ChairTurn> mayStay,
     Optional<Chair> vice,
     boolean nobodyElse) {
@@ -30,35 +30,35 @@ public record Chair(
   }
 
   /** Creates a chair with no vice-chair and no option to continue after the turn ends. */
-  public Chair(State state, Set<String> posts, Optional<String> agency, String says) {
-    this(state, posts, agency, says, Set.of(), Optional.empty(), false);
+  public Chair(State state, Set<String> posts, Optional<String> agency, String message) {
+    this(state, posts, agency, message, Set.of(), Optional.empty(), false);
   }
 
-  static Chair open(State state, String says) {
-    return new Chair(state, Set.of(), Optional.empty(), says);
+  static Chair open(State state, String message) {
+    return new Chair(state, Set.of(), Optional.empty(), message);
   }
 
-  static Chair of(ChairTurn turn, String says) {
+  static Chair of(ChairTurn turn, String message) {
     Set<String> posts = turn.post() ? Set.of(turn.id()) : Set.of();
     Optional<String> agency = turn.post() ? Optional.empty() : Optional.of(turn.id());
-    return new Chair(State.SET, posts, agency, says);
+    return new Chair(State.SET, posts, agency, message);
   }
 
   Chair withMayStay(Set<ChairTurn> others) {
-    return new Chair(state, posts, agency, says, others, vice, nobodyElse);
+    return new Chair(state, posts, agency, message, others, vice, nobodyElse);
   }
 
   Chair withVice(Chair second) {
     String both =
-        says
+        message
             + " If the chair is absent, the vice-chair takes over: "
-            + Sentence.uncapitalise(second.says);
+            + Sentence.uncapitalise(second.message);
     return new Chair(state, posts, agency, both, mayStay, Optional.of(second), nobodyElse);
   }
 
   /** Returns a copy for which the attendees may not choose a substitute. */
   Chair withoutSubstitute() {
-    String both = says + " No one else can chair in their absence.";
+    String both = message + " No one else can chair in their absence.";
     return new Chair(state, posts, agency, both, mayStay, vice, true);
   }
 
@@ -130,6 +130,6 @@ public record Chair(
   public Optional<String> refusal(Attendee attendee) {
     return allows(attendee)
         ? Optional.empty()
-        : Optional.of(attendee.shownAs() + " cannot chair. " + says);
+        : Optional.of(attendee.shownAs() + " cannot chair. " + message);
   }
 }

@@ -31,6 +31,6 @@ public record ChairAlone(ChairRule chair) implements ChairRule {
     RuleDescription ruleDescription = chair.describe(register, vocabulary);
     List<RuleDescription> ruleDescriptions = new ArrayList<>(ruleDescription.parts());
     ruleDescriptions.add(RuleDescription.of("No one else can chair if the chair is absent."));
-    return new RuleDescription(ruleDescription.says(), ruleDescriptions);
+    return new RuleDescription(ruleDescription.message(), ruleDescriptions);
   }
 }

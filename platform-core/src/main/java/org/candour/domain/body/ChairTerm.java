@@ -19,15 +19,15 @@ public record ChairTerm(Period length, Optional<LocalDate> since, Ends ends) {
     /** The chair normally passes on, but the holder may continue if a reason is given. */
     NORMALLY("the chair normally changes, unless a reason is recorded");
 
-    private final String words;
+    private final String text;
 
-    Ends(String words) {
-      this.words = words;
+    Ends(String text) {
+      this.text = text;
     }
 
     /** Describes the consequence, such as "the chair passes on". */
     String label() {
-      return words;
+      return text;
     }
   }
 

@@ -37,8 +37,8 @@ public record ChairWithVice(ChairRule chair, ChairRule vice) implements ChairRul
     ruleDescriptions.add(
         new RuleDescription(
             "If the chair is absent, the vice-chair takes over. "
-                + Sentence.capitalise(second.says()),
+                + Sentence.capitalise(second.message()),
             second.parts()));
-    return new RuleDescription(first.says(), ruleDescriptions);
+    return new RuleDescription(first.message(), ruleDescriptions);
   }
 }

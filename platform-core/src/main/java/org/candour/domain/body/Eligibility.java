@@ -5,20 +5,20 @@ import java.util.List;
 /**
  * The conditions for an appointment to a post, a seat or any seat of a body.
  *
- * @param asks the ids of the facts that must be declared about the appointee
+ * @param questions the ids of the facts that must be declared about the appointee
  * @param by the posts whose holders make the appointment; if empty, the framework does not specify
  *     and the business unit appoints
  */
-public record Eligibility(List<Exclusion> notIf, List<String> asks, List<String> by) {
+public record Eligibility(List<Exclusion> notIf, List<String> questions, List<String> by) {
   public Eligibility {
     notIf = List.copyOf(notIf);
-    asks = List.copyOf(asks);
+    questions = List.copyOf(questions);
     by = List.copyOf(by);
   }
 
   /** Creates conditions that do not specify who appoints. */
-  public Eligibility(List<Exclusion> notIf, List<String> asks) {
-    this(notIf, asks, List.of());
+  public Eligibility(List<Exclusion> notIf, List<String> questions) {
+    this(notIf, questions, List.of());
   }
 
   /** Returns an eligibility with no conditions. */

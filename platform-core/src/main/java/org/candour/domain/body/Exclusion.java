@@ -15,9 +15,9 @@ public sealed interface Exclusion {
   boolean deputiesOnly();
 
   /** Appends "(deputies only)" to the description where that applies. */
-  default RuleDescription said(RuleDescription description) {
+  default RuleDescription description(RuleDescription description) {
     return deputiesOnly()
-        ? new RuleDescription(description.says() + " (deputies only)", description.parts())
+        ? new RuleDescription(description.message() + " (deputies only)", description.parts())
         : description;
   }
 
@@ -40,10 +40,10 @@ public sealed interface Exclusion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      RuleDescription condition = said(when.describe(vocabulary));
+      RuleDescription condition = description(when.describe(vocabulary));
       return optional
           ? new RuleDescription(
-              condition.says() + " (other systems may leave this unanswered)", condition.parts())
+              condition.message() + " (other systems may leave this unanswered)", condition.parts())
           : condition;
     }
   }
@@ -60,7 +60,7 @@ public sealed interface Exclusion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return said(
+      return description(
           RuleDescription.of(
               tag.equals(ANY_AGENCY)
                   ? "works for " + label

@@ -5,14 +5,14 @@ public enum MeetingMode {
   IN_ROOM("in person"),
   REMOTE("online");
 
-  private final String words;
+  private final String displayText;
 
-  MeetingMode(String words) {
-    this.words = words;
+  MeetingMode(String text) {
+    this.displayText = text;
   }
 
   /** Returns the phrase that follows "held". */
-  public String words() {
-    return words;
+  public String displayText() {
+    return displayText;
   }
 }

@@ -42,12 +42,15 @@ public record MeetingProgramme(
     return mode.map(
             meetingMode ->
                 new Occurrences.Labels(
-                    "meeting " + meetingMode.words(), "meetings " + meetingMode.words(), "held"))
+                    "meeting " + meetingMode.displayText(),
+                    "meetings " + meetingMode.displayText(),
+                    "held"))
         .orElse(Occurrences.Labels.MEETINGS);
   }
 
   /** Describes the frequency. */
-  public String words() {
-    return frequency.words() + mode.map(meetingMode -> ", held " + meetingMode.words()).orElse("");
+  public String displayText() {
+    return frequency.displayText()
+        + mode.map(meetingMode -> ", held " + meetingMode.displayText()).orElse("");
   }
 }

@@ -92,7 +92,7 @@ public record SeatResolver(Register register, Body body, Appointments appointmen
   private String explain(String shownAs, List<SeatOffer> offers, List<String> whyNot) {
     if (!offers.isEmpty()) {
       List<String> seats =
-          offers.stream().map(o -> o.seat().name() + " as " + o.as().words()).toList();
+          offers.stream().map(o -> o.seat().name() + " as " + o.as().displayText()).toList();
       return shownAs + " can attend for: " + Sentence.and(seats) + ".";
     }
     String why = whyNot.isEmpty() ? "" : ": " + String.join("; ", whyNot);

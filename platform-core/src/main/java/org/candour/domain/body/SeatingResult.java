@@ -8,7 +8,7 @@ import java.util.List;
  * @param whyNot one reason for each near miss: a seat of the person's own agency, or one they would
  *     have in a different case
  */
-public record SeatingResult(List<SeatOffer> offers, List<String> whyNot, String says) {
+public record SeatingResult(List<SeatOffer> offers, List<String> whyNot, String message) {
   public SeatingResult {
     offers = List.copyOf(offers);
     whyNot = List.copyOf(whyNot);

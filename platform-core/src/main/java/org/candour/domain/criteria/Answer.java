@@ -19,7 +19,7 @@ public enum Answer {
   }
 
   /** Returns the lower-case text, for use in a sentence. */
-  public String words() {
+  public String displayText() {
     return this == YES ? "yes" : this == NO ? "no" : "not known";
   }
 }

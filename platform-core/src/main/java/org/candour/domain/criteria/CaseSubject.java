@@ -64,7 +64,7 @@ public record CaseSubject(List<String> names, Optional<String> born) {
             .filter(name -> !name.isEmpty())
             .distinct()
             .toList(),
-        dateOfBirth(facts).map(Value::words));
+        dateOfBirth(facts).map(Value::displayText));
   }
 
   /** Returns the subject's full or partial date of birth, if the facts hold one. */
@@ -105,7 +105,7 @@ public record CaseSubject(List<String> names, Optional<String> born) {
    * Returns display text such as "Zoë O'Brien, born 14 January 2019", or an empty string if no name
    * is known.
    */
-  public String words() {
+  public String displayText() {
     return names.isEmpty()
         ? ""
         : String.join(", ", names) + born.map(day -> ", born " + day).orElse("");

@@ -183,7 +183,7 @@ public sealed interface Criterion {
       RuleDescription ruleDescription = of.describe(vocabulary);
       String counts = meanwhile == Answer.YES ? "counts as met" : "counts as not met";
       return new RuleDescription(
-          ruleDescription.says() + " (until it is known, this " + counts + ")",
+          ruleDescription.message() + " (until it is known, this " + counts + ")",
           ruleDescription.parts());
     }
   }
@@ -274,10 +274,10 @@ public sealed interface Criterion {
       AT_LEAST("at least"),
       LESS_THAN("less than");
 
-      private final String words;
+      private final String text;
 
-      Operator(String words) {
-        this.words = words;
+      Operator(String text) {
+        this.text = text;
       }
 
       boolean holds(long value, long bound) {
@@ -314,7 +314,7 @@ public sealed interface Criterion {
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
       String bound = other.map(vocabulary::nameOf).orElse(Long.toString(than));
-      String asks = vocabulary.nameOf(fact) + " is " + how.words + " " + bound;
+      String asks = vocabulary.nameOf(fact) + " is " + how.text + " " + bound;
       return RuleDescription.of(label.equals(asks) ? asks : label + " (" + asks + ")");
     }
   }
@@ -334,10 +334,10 @@ public sealed interface Criterion {
       implements Criterion {
     @Override
     public Finding evaluate(Facts facts) {
-      String says = label.orElseGet(this::asks);
+      String message = label.orElseGet(this::asks);
       // Figures are supplied only for a review in a case, not when a policy is checked.
       if (facts.said(figure.fact()).isEmpty()) {
-        return new Finding(says, Answer.NOT_KNOWN, List.of());
+        return new Finding(message, Answer.NOT_KNOWN, List.of());
       }
       Optional<Long> bound =
           other.map(that -> NumberIs.number(facts, that.fact())).orElse(Optional.of(than));
@@ -345,12 +345,12 @@ public sealed interface Criterion {
           NumberIs.number(facts, figure.fact())
               .flatMap(value -> bound.map(limit -> how.holds(value, limit)))
               .orElse(false);
-      return new Finding(says, Answer.of(holds), List.of());
+      return new Finding(message, Answer.of(holds), List.of());
     }
 
     private String asks() {
-      String bound = other.map(RecordFigure::words).orElseGet(() -> figure.format(than));
-      return figure.words() + " is " + how.words + " " + bound;
+      String bound = other.map(RecordFigure::displayText).orElseGet(() -> figure.format(than));
+      return figure.displayText() + " is " + how.text + " " + bound;
     }
 
     @Override
@@ -365,7 +365,7 @@ public sealed interface Criterion {
 
     @Override
     public RuleDescription describe(Vocabulary vocabulary) {
-      return RuleDescription.of(label.map(words -> words + " (" + asks() + ")").orElse(asks()));
+      return RuleDescription.of(label.map(text -> text + " (" + asks() + ")").orElse(asks()));
     }
   }
 
@@ -495,8 +495,8 @@ public sealed interface Criterion {
       }
       Answer answer = holds(birth.get(), day.get());
       boolean whole = birth.get().whole() && day.get().whole();
-      String says = answer == Answer.NOT_KNOWN && !whole ? label + PARTLY : label;
-      return new Finding(says, answer, List.of());
+      String message = answer == Answer.NOT_KNOWN && !whole ? label + PARTLY : label;
+      return new Finding(message, answer, List.of());
     }
 
     private Answer holds(PartialDate birth, PartialDate day) {

@@ -44,7 +44,7 @@ public record Finding(String says, Answer answer, List<Finding> parts) {
 
   private static Optional<String> clause(String prefix, List<Finding> deciding, Answer answer) {
     return Optional.of(joinDescriptions(deciding.stream().filter(f -> f.answer == answer)))
-        .filter(words -> !words.isEmpty())
+        .filter(text -> !text.isEmpty())
         .map(prefix::concat);
   }
 

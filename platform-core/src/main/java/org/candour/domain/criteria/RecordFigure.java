@@ -20,12 +20,12 @@ public enum RecordFigure {
   }
 
   private final String keyword;
-  private final String words;
+  private final String displayText;
   private final Unit unit;
 
-  RecordFigure(String keyword, String words, Unit unit) {
+  RecordFigure(String keyword, String text, Unit unit) {
     this.keyword = keyword;
-    this.words = words;
+    this.displayText = text;
     this.unit = unit;
   }
 
@@ -39,8 +39,8 @@ public enum RecordFigure {
   }
 
   /** Returns its name as used in a sentence. */
-  public String words() {
-    return words;
+  public String displayText() {
+    return displayText;
   }
 
   public Unit unit() {
@@ -54,6 +54,6 @@ public enum RecordFigure {
 
   /** Formats an amount in this figure's unit. */
   public String format(long amount) {
-    return unit == Unit.PENCE ? new Value.Money(amount).words() : Long.toString(amount);
+    return unit == Unit.PENCE ? new Value.Money(amount).displayText() : Long.toString(amount);
   }
 }

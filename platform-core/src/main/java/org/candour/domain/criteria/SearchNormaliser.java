@@ -58,18 +58,18 @@ public final class SearchNormaliser {
     return hasRun(" " + of(text), String.join("", wanted));
   }
 
-  private static boolean hasRun(String words, String run) {
-    for (int space = words.indexOf(' '); space >= 0; space = words.indexOf(' ', space + 1)) {
+  private static boolean hasRun(String text, String run) {
+    for (int space = text.indexOf(' '); space >= 0; space = text.indexOf(' ', space + 1)) {
       int matched = 0;
-      for (int at = space + 1; at < words.length() && matched < run.length(); at++) {
-        if (words.charAt(at) == run.charAt(matched)) {
+      for (int at = space + 1; at < text.length() && matched < run.length(); at++) {
+        if (text.charAt(at) == run.charAt(matched)) {
           matched++;
-        } else if (words.charAt(at) != ' ') {
+        } else if (text.charAt(at) != ' ') {
           break;
         }
       }
       if (matched == run.length()) {
-        return words.length() > 1;
+        return text.length() > 1;
       }
     }
     return false;

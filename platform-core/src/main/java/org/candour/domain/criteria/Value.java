@@ -23,12 +23,12 @@ public sealed interface Value {
   }
 
   /** Returns the display text. An erased value is shown as erased. */
-  String words();
+  String displayText();
 
   @Stored("yes-no")
   record YesNo(boolean yes) implements Value {
     @Override
-    public String words() {
+    public String displayText() {
       return yes ? "Yes" : "No";
     }
   }
@@ -37,7 +37,7 @@ public sealed interface Value {
   @Stored("choice")
   record Choice(String option) implements Value {
     @Override
-    public String words() {
+    public String displayText() {
       return option;
     }
   }
@@ -46,8 +46,8 @@ public sealed interface Value {
   @Stored("moment")
   record Moment(EventTime when) implements Value {
     @Override
-    public String words() {
-      return when.words();
+    public String displayText() {
+      return when.displayText();
     }
   }
 
@@ -85,7 +85,7 @@ public sealed interface Value {
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return month
           .map(m -> Month.of(m).getDisplayName(TextStyle.FULL, Locale.UK) + " " + year)
           .orElse(Integer.toString(year));
@@ -96,7 +96,7 @@ public sealed interface Value {
   @Stored("whole")
   record Whole(long amount) implements Value {
     @Override
-    public String words() {
+    public String displayText() {
       return Long.toString(amount);
     }
   }
@@ -127,7 +127,7 @@ public sealed interface Value {
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       long size = Math.abs(pence);
       return (pence < 0 ? "-" : "")
           + String.format(Locale.UK, "£%,d", size / 100)
@@ -139,7 +139,7 @@ public sealed interface Value {
   @Stored("text")
   record Text(String text) implements Value {
     @Override
-    public String words() {
+    public String displayText() {
       return text;
     }
   }
@@ -160,7 +160,7 @@ public sealed interface Value {
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return "Version " + version + (sha256.isEmpty() ? "" : " (SHA-256 " + sha256 + ")");
     }
   }
@@ -169,7 +169,7 @@ public sealed interface Value {
   @Stored("nil")
   record Nil() implements Value {
     @Override
-    public String words() {
+    public String displayText() {
       return "None";
     }
   }
@@ -187,7 +187,7 @@ public sealed interface Value {
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return rows.size() == 1 ? "1 entry" : rows.size() + " entries";
     }
   }
@@ -196,7 +196,7 @@ public sealed interface Value {
   @Stored("not-known")
   record NotKnown() implements Value {
     @Override
-    public String words() {
+    public String displayText() {
       return "Not known";
     }
   }
@@ -208,7 +208,7 @@ public sealed interface Value {
     public static final String MARKER = "[erased by the business unit]";
 
     @Override
-    public String words() {
+    public String displayText() {
       return "Erased";
     }
   }
@@ -228,8 +228,8 @@ public sealed interface Value {
     }
 
     @Override
-    public String words() {
-      return content.words();
+    public String displayText() {
+      return content.displayText();
     }
   }
 

@@ -108,7 +108,8 @@ public final class Chronology {
   /** Returns the entry's time of day if its time column starts with one, such as 14:35. */
   public static Optional<LocalTime> time(Map<String, Value> entry) {
     Matcher clock =
-        TIME_PATTERN.matcher(Optional.ofNullable(entry.get(TIME)).map(Value::words).orElse(""));
+        TIME_PATTERN.matcher(
+            Optional.ofNullable(entry.get(TIME)).map(Value::displayText).orElse(""));
     return clock.matches()
         ? Optional.of(
             LocalTime.of(Integer.parseInt(clock.group(1)), Integer.parseInt(clock.group(2))))
@@ -140,7 +141,7 @@ public final class Chronology {
         entries.rows().stream()
             .filter(entry -> day(entry).isPresent())
             .sorted(IN_ORDER)
-            .flatMap(entry -> Optional.ofNullable(entry.get(DAY)).map(Value::words).stream())
+            .flatMap(entry -> Optional.ofNullable(entry.get(DAY)).map(Value::displayText).stream())
             .toList();
     if (days.isEmpty()) {
       return many;

@@ -20,7 +20,7 @@ import org.candour.domain.time.LondonTime;
  * @param open whether a bare yes or no is rejected
  * @param parts the sub-questions for each member of a group; empty for other kinds
  * @param ahead whether a date fact may be in the future
- * @param most the maximum number of group members in one answer
+ * @param maxRows the maximum number of group members in one answer
  * @param notBefore the fact whose date must not be later than this one
  */
 public record Field(
@@ -34,7 +34,7 @@ public record Field(
     boolean open,
     List<GroupSubfield> parts,
     boolean ahead,
-    int most,
+    int maxRows,
     Optional<String> notBefore,
     FactRules factRules) {
 
@@ -95,7 +95,7 @@ public record Field(
   /** Returns a copy that allows future dates. */
   public Field allowingFuture() {
     return new Field(
-        id, label, hint, kind, options, personal, none, open, parts, true, most, notBefore,
+        id, label, hint, kind, options, personal, none, open, parts, true, maxRows, notBefore,
         factRules);
   }
 
@@ -107,11 +107,11 @@ public record Field(
   }
 
   /** Returns a copy with this text appended to the hint. */
-  public Field withHint(String words) {
+  public Field withHint(String text) {
     return new Field(
         id,
         label,
-        Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + words),
+        Optional.of(hint.map(existingHint -> existingHint + " ").orElse("") + text),
         kind,
         options,
         personal,
@@ -119,7 +119,7 @@ public record Field(
         open,
         parts,
         ahead,
-        most,
+        maxRows,
         notBefore,
         factRules);
   }
@@ -137,7 +137,7 @@ public record Field(
         open,
         parts,
         ahead,
-        most,
+        maxRows,
         Optional.of(fact),
         factRules);
   }
@@ -145,7 +145,8 @@ public record Field(
   /** Returns a copy with these rules for changing the fact. */
   public Field with(FactRules rules) {
     return new Field(
-        id, label, hint, kind, options, personal, none, open, parts, ahead, most, notBefore, rules);
+        id, label, hint, kind, options, personal, none, open, parts, ahead, maxRows, notBefore,
+        rules);
   }
 
   /** Rejects a date in the future unless the field allows one. Empty if the value is valid. */
@@ -164,7 +165,7 @@ public record Field(
                             "“"
                                 + label
                                 + "” must not be in the future. You entered "
-                                + value.words()
+                                + value.displayText()
                                 + ".")
                         .withRemedy("Check the date, or leave it blank if you do not know it."));
   }
@@ -201,9 +202,9 @@ public record Field(
   }
 
   private Optional<Reason> validate(Value.Rows rows) {
-    if (rows.rows().size() > most) {
+    if (rows.rows().size() > maxRows) {
       return Optional.of(
-          Reason.input(id, "“" + label + "” can have no more than " + most + " entries."));
+          Reason.input(id, "“" + label + "” can have no more than " + maxRows + " entries."));
     }
     return IntStream.range(0, rows.rows().size())
         .boxed()
@@ -238,12 +239,12 @@ public record Field(
             reason ->
                 reason
                     .remedy()
-                    .map(entryError(number, reason.says())::withRemedy)
-                    .orElse(entryError(number, reason.says())));
+                    .map(entryError(number, reason.message())::withRemedy)
+                    .orElse(entryError(number, reason.message())));
   }
 
-  private Reason entryError(int number, String says) {
-    return Reason.input(id, "“" + label + "”, entry " + number + ": " + says);
+  private Reason entryError(int number, String message) {
+    return Reason.input(id, "“" + label + "”, entry " + number + ": " + message);
   }
 
   /** Returns whether the value is blank text or has no rows. */
@@ -262,22 +263,22 @@ public record Field(
   }
 
   /** Formats a value for display, using this field's labels for choices and for "none". */
-  public String words(Value value) {
+  public String displayText(Value value) {
     Value otherValue = value.open();
     if (otherValue instanceof Value.Choice choice) {
       return labelOf(choice.option());
     }
     if (otherValue instanceof Value.Nil) {
-      return none.orElse(otherValue.words());
+      return none.orElse(otherValue.displayText());
     }
     return otherValue instanceof Value.Rows rows
-        ? kind == FieldKind.CHRONOLOGY ? Chronology.summary(rows) : words(rows)
-        : value.words();
+        ? kind == FieldKind.CHRONOLOGY ? Chronology.summary(rows) : displayText(rows)
+        : value.displayText();
   }
 
-  private String words(Value.Rows rows) {
+  private String displayText(Value.Rows rows) {
     return IntStream.range(0, rows.rows().size())
-        .mapToObj(number -> (number + 1) + ". " + words(rows.rows().get(number)))
+        .mapToObj(number -> (number + 1) + ". " + displayText(rows.rows().get(number)))
         .collect(Collectors.joining(" ", "", total(rows)));
   }
 
@@ -295,17 +296,17 @@ public record Field(
       }
       pence += money.pence();
     }
-    return " Total: " + new Value.Money(pence).words() + ".";
+    return " Total: " + new Value.Money(pence).displayText() + ".";
   }
 
   /** Formats one member of a group for display. */
-  public String words(Map<String, Value> row) {
+  public String displayText(Map<String, Value> row) {
     return parts.stream()
         .map(GroupSubfield::field)
         .flatMap(
             part ->
                 Optional.ofNullable(row.get(part.id()))
-                    .map(value -> part.label() + ": " + part.words(value))
+                    .map(value -> part.label() + ": " + part.displayText(value))
                     .stream())
         .collect(Collectors.joining("; ", "", "."));
   }

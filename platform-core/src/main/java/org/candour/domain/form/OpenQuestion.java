@@ -10,7 +10,7 @@ public final class OpenQuestion {
   private OpenQuestion() {}
 
   public static boolean isBareYesOrNo(String text) {
-    String words = text.toLowerCase(Locale.UK).replaceAll("[^a-z]+", " ").strip();
-    return BARE.contains(words);
+    String wording = text.toLowerCase(Locale.UK).replaceAll("[^a-z]+", " ").strip();
+    return BARE.contains(wording);
   }
 }

@@ -103,7 +103,8 @@ public record PathwayQuestion(
                         .upTo(number)
                         .withHint(
                             "Add one entry for each of these, in the same order. "
-                                + each.map(fact -> fact.words(facts.of(fact.id()))).orElse("")),
+                                + each.map(fact -> fact.displayText(facts.of(fact.id())))
+                                    .orElse("")),
                     rule,
                     onlyFor,
                     onlyWhen,
@@ -234,7 +235,7 @@ public record PathwayQuestion(
                 Reason.of(
                         r,
                         field.id(),
-                        "“" + field.label() + "” " + describeAnswer(value) + r.says())
+                        "“" + field.label() + "” " + describeAnswer(value) + r.text())
                     .withRemedy("Change your answer once this requirement is met."));
   }
 
@@ -251,6 +252,6 @@ public record PathwayQuestion(
   private static String code(Value value) {
     return value instanceof Value.YesNo yesNo
         ? yesNo.yes() ? "yes" : "no"
-        : value instanceof Value.Choice choice ? choice.option() : value.words();
+        : value instanceof Value.Choice choice ? choice.option() : value.displayText();
   }
 }

@@ -51,7 +51,7 @@ import org.candour.domain.time.CountingConvention;
  * @param bankHolidays the region whose bank holidays are non-working days
  * @param words the partnership's own terms for shared concepts
  * @param agencies the policy's agencies and, once loaded for a partnership, its named organisations
- * @param appointmentAsks the questions that may be asked about an appointee
+ * @param appointmentQuestions the questions that may be asked about an appointee
  * @param tags the label of each tag used on agencies, posts and seats
  * @param additionalRules the additional rules cited by its sections
  * @param rules all rules by id, including those on bodies and chairs and purely informative ones
@@ -82,7 +82,7 @@ public record Framework(
     Map<String, ReviewType> reviews,
     Map<String, EscalationPath> escalationPaths,
     Map<String, Rule> rules,
-    Map<String, Field> appointmentAsks,
+    Map<String, Field> appointmentQuestions,
     Map<String, RecurringDuty> duties,
     Map<String, Occasion> occasions,
     Map<String, Paper> papers,
@@ -103,7 +103,7 @@ public record Framework(
     reviews = PartsById.of(reviews);
     escalationPaths = PartsById.of(escalationPaths);
     rules = PartsById.of(rules);
-    appointmentAsks = PartsById.of(appointmentAsks);
+    appointmentQuestions = PartsById.of(appointmentQuestions);
     duties = PartsById.of(duties);
     occasions = PartsById.of(occasions);
     papers = PartsById.of(papers);
@@ -130,7 +130,7 @@ public record Framework(
       Map<String, ReviewType> reviews,
       Map<String, EscalationPath> ladders,
       Map<String, Rule> rules,
-      Map<String, Field> appointmentAsks,
+      Map<String, Field> appointmentQuestions,
       Map<String, RecurringDuty> duties,
       Map<String, Occasion> occasions,
       Map<String, Paper> papers,
@@ -155,7 +155,7 @@ public record Framework(
         reviews,
         ladders,
         rules,
-        appointmentAsks,
+        appointmentQuestions,
         duties,
         occasions,
         papers,
@@ -237,7 +237,7 @@ public record Framework(
         reviews,
         escalationPaths,
         rules,
-        appointmentAsks,
+        appointmentQuestions,
         duties,
         occasions,
         papers,
@@ -320,7 +320,7 @@ public record Framework(
   /** Returns whether any fact or question with this id holds personal data. */
   public boolean isPersonal(String fieldId) {
     return personalIds(facts, Stream::of).contains(fieldId)
-        || personalIds(appointmentAsks, Stream::of).contains(fieldId)
+        || personalIds(appointmentQuestions, Stream::of).contains(fieldId)
         || personalIds(reviews, ReviewType::questions).contains(fieldId)
         || ofCase.stream()
             .flatMap(ReviewType::questions)
@@ -410,7 +410,7 @@ public record Framework(
     Stream.concat(eligibilityFor(holding), inheritedEligibility(holding))
         .forEach(
             asked -> {
-              ids.addAll(asked.asks());
+              ids.addAll(asked.questions());
               asked.notIf().stream()
                   .filter(exclusion -> deputy || !exclusion.deputiesOnly())
                   .filter(Exclusion.Declared.class::isInstance)

@@ -42,7 +42,7 @@ public sealed interface BusinessEvent extends JournalEvent {
 
   /** Returns the text of an answer: empty if there is none, and "Erased" once it is erased. */
   static String text(JournalEvent event, String key) {
-    return Optional.ofNullable(event.answers().get(key)).map(Value::words).orElse("");
+    return Optional.ofNullable(event.answers().get(key)).map(Value::displayText).orElse("");
   }
 
   /** An event about an item at one meeting. */

@@ -26,14 +26,14 @@ public enum ChangeKind {
   ANSWERS_ERASED("Personal information is permanently erased"),
   CASE_CHANGED("Anything else is recorded in a case");
 
-  private final String says;
+  private final String message;
 
-  ChangeKind(String says) {
-    this.says = says;
+  ChangeKind(String message) {
+    this.message = message;
   }
 
   public String description() {
-    return says;
+    return message;
   }
 
   /** Returns the code published to API clients. */

@@ -24,12 +24,17 @@ public final class HashChain {
    * to another journal.
    */
   public static byte[] next(
-      byte[] previous, String partnership, String subject, long place, int format, byte[] stored) {
+      byte[] previous,
+      String partnership,
+      String subject,
+      long sequence,
+      int format,
+      byte[] stored) {
     MessageDigest digest = sha256();
     digest.update(previous);
     updateWithText(digest, partnership);
     updateWithText(digest, subject);
-    digest.update(ByteBuffer.allocate(12).putLong(place).putInt(format).array());
+    digest.update(ByteBuffer.allocate(12).putLong(sequence).putInt(format).array());
     return digest.digest(stored);
   }
 

@@ -1,11 +1,13 @@
 package org.candour.domain.journal;
 
-/** An immutable journal entry. Its sequence number ({@code place}) starts at 1 and has no gaps. */
+/**
+ * An immutable journal entry. Its sequence number ({@code sequence}) starts at 1 and has no gaps.
+ */
 public record JournalEntry(
     JournalSubject subject,
-    long place,
+    long sequence,
     EntryMetadata metadata,
-    JournalEvent what,
+    JournalEvent event,
     Verdict verdict) {
   /**
    * Returns whether the event takes effect: it was accepted, or it is a report that broke no
@@ -17,6 +19,6 @@ public record JournalEntry(
 
   /** Returns a copy with another event. */
   public JournalEntry withEvent(JournalEvent other) {
-    return new JournalEntry(subject, place, metadata, other, verdict);
+    return new JournalEntry(subject, sequence, metadata, other, verdict);
   }
 }

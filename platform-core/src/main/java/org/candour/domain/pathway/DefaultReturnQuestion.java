@@ -33,18 +33,18 @@ public final class DefaultReturnQuestion {
   }
 
   /** Appends the default question if none of these applies to the first response option. */
-  static List<PathwayQuestion> addIfMissing(List<PathwayQuestion> asks, List<Option> answers) {
+  static List<PathwayQuestion> addIfMissing(List<PathwayQuestion> questions, List<Option> answers) {
     Optional<String> first = answers.stream().map(Option::id).findFirst();
     boolean asked =
-        asks.stream()
+        questions.stream()
             .anyMatch(
                 question ->
                     question.onlyFor().isEmpty()
                         || first.filter(question.onlyFor()::contains).isPresent());
     return asked
-        ? asks
+        ? questions
         : Stream.concat(
-                asks.stream(),
+                questions.stream(),
                 Stream.of(
                     new PathwayQuestion(
                         FIELD,

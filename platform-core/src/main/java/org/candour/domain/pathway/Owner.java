@@ -27,7 +27,7 @@ public sealed interface Owner {
   String name();
 
   /** Returns the name as used in a sentence, such as "the Chief Nurse". */
-  String said();
+  String displayText();
 
   private static String withArticle(String name) {
     return name.startsWith("the ") ? name : "the " + name;
@@ -69,7 +69,7 @@ public sealed interface Owner {
   /** All staff of agencies with this tag. */
   record AgencyTagged(String tag, String name) implements Owner {
     @Override
-    public String said() {
+    public String displayText() {
       return name;
     }
 
@@ -88,7 +88,7 @@ public sealed interface Owner {
   /** All staff of one agency. */
   record OfAgency(String agency, String name) implements Owner {
     @Override
-    public String said() {
+    public String displayText() {
       return name;
     }
 
@@ -109,7 +109,7 @@ public sealed interface Owner {
    */
   record HolderOf(String post, String name) implements Owner {
     @Override
-    public String said() {
+    public String displayText() {
       return withArticle(name);
     }
 
@@ -129,7 +129,7 @@ public sealed interface Owner {
   /** A body, meaning any person who may take a seat in it for this case. */
   record OfBody(String body, String name) implements Owner {
     @Override
-    public String said() {
+    public String displayText() {
       return withArticle(name);
     }
 
@@ -151,7 +151,7 @@ public sealed interface Owner {
   /** The chair of a body, as determined by its chair rule for this case. */
   record ChairOf(String body, String name) implements Owner {
     @Override
-    public String said() {
+    public String displayText() {
       return name;
     }
 
@@ -201,7 +201,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public String said() {
+    public String displayText() {
       return name;
     }
 
@@ -232,7 +232,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public String said() {
+    public String displayText() {
       return name;
     }
 
@@ -271,7 +271,7 @@ public sealed interface Owner {
     }
 
     @Override
-    public String said() {
+    public String displayText() {
       return "the family contact";
     }
 
@@ -284,7 +284,7 @@ public sealed interface Owner {
   /** The referrer of the case, who can be notified but owes nothing. */
   record WhoeverReferred(String name) implements Owner {
     @Override
-    public String said() {
+    public String displayText() {
       return name;
     }
 
@@ -302,7 +302,7 @@ public sealed interface Owner {
   /** A party outside the service, such as a national panel. Users report its responses. */
   record Outside(String name) implements Owner {
     @Override
-    public String said() {
+    public String displayText() {
       return name;
     }
 

@@ -57,17 +57,17 @@ public record Paper(
     return merges.flatMap(
         merge ->
             drawnFrom.stream()
-                .flatMap(step -> asks(step, type).stream())
+                .flatMap(step -> questions(step, type).stream())
                 .map(PathwayQuestion::field)
                 .filter(field -> field.id().equals(merge.question()) && !field.parts().isEmpty())
                 .findFirst());
   }
 
   /** Returns the questions of a source step. */
-  public static List<PathwayQuestion> asks(String step, ReviewType type) {
+  public static List<PathwayQuestion> questions(String step, ReviewType type) {
     return step.equals(REFERRAL)
-        ? type.referral().asks()
-        : type.step(step).map(Step::asks).orElse(List.of());
+        ? type.referral().questions()
+        : type.step(step).map(Step::questions).orElse(List.of());
   }
 
   /**
@@ -78,10 +78,10 @@ public record Paper(
    * @param once the step that they or their agency must have completed themselves
    */
   public record Access(
-      Owner who, Optional<String> after, Optional<String> until, Optional<String> once) {
+      Owner owner, Optional<String> after, Optional<String> until, Optional<String> once) {
     /** Describes the audience and its period of access, for a list. */
-    public String words(UnaryOperator<String> step) {
-      return who.said()
+    public String displayText(UnaryOperator<String> step) {
+      return owner.displayText()
           + once.map(id -> ", once they have completed " + step.apply(id)).orElse("")
           + after.map(id -> ", after " + step.apply(id) + " is completed").orElse("")
           + until.map(id -> ", until " + step.apply(id) + " is completed").orElse("");

@@ -64,7 +64,7 @@ public record ReminderSchedule(Optional<Rule> rule, List<Reminder> reminders) {
       if (tells.isEmpty()) {
         return RuleDescription.of(when);
       }
-      String who = Sentence.and(tells.stream().map(Owner::said).toList());
+      String who = Sentence.and(tells.stream().map(Owner::displayText).toList());
       return RuleDescription.of(
           when
               + "; then "

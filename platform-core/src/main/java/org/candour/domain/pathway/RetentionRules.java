@@ -36,7 +36,7 @@ public record RetentionRules(
     }
 
     /** Formats the period, such as "25 years". */
-    public String words() {
+    public String displayText() {
       int count = months % MONTHS_PER_YEAR == 0 ? months / MONTHS_PER_YEAR : months;
       return count + (months % MONTHS_PER_YEAR == 0 ? " year" : " month") + (count == 1 ? "" : "s");
     }

@@ -27,7 +27,7 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
     return type.steps().stream()
         .flatMap(
             step ->
-                step.asks().stream()
+                step.questions().stream()
                     .filter(PathwayQuestion::isUpload)
                     .map(question -> new ReviewDocument(type, step, question)))
         .toList();
@@ -41,7 +41,7 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
     if (type.isMatter()
         || step instanceof Step.Obligation
         || !(step.owner() instanceof Owner.OfBody)
-        || step.asks().stream().anyMatch(PathwayQuestion::isDocument)) {
+        || step.questions().stream().anyMatch(PathwayQuestion::isDocument)) {
       return Optional.empty();
     }
     return of(type).stream()
@@ -97,7 +97,7 @@ public record ReviewDocument(ReviewType type, Step step, PathwayQuestion questio
     return type.steps().stream()
         .filter(
             other ->
-                other.asks().stream()
+                other.questions().stream()
                     .anyMatch(
                         ask ->
                             ask.document().signsOff().isPresent() && ask.field().id().equals(id())))

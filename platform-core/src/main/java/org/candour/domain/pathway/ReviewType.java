@@ -144,8 +144,8 @@ public record ReviewType(
         && (isRequested(step)
             || precedesAnotherStage(step)
             || (!hasStages()
-                && step.asks().stream().anyMatch(question -> question.rule().isPresent()))
-            || step.asks().stream().anyMatch(ask -> ask.field().kind() == FieldKind.CHRONOLOGY)
+                && step.questions().stream().anyMatch(question -> question.rule().isPresent()))
+            || step.questions().stream().anyMatch(ask -> ask.field().kind() == FieldKind.CHRONOLOGY)
             || !followsDecisionOfBody(step));
   }
 
@@ -215,9 +215,9 @@ public record ReviewType(
   /** Returns the fields of the referral and of all steps. */
   public Stream<Field> questions() {
     return Stream.of(
-            referral.asks().stream(),
-            steps.stream().flatMap(step -> step.asks().stream()),
-            ScrutinyRules.of(this).asks().stream())
+            referral.questions().stream(),
+            steps.stream().flatMap(step -> step.questions().stream()),
+            ScrutinyRules.of(this).questions().stream())
         .flatMap(questions -> questions)
         .map(PathwayQuestion::field);
   }
@@ -246,17 +246,17 @@ public record ReviewType(
    *
    * @param by who may refer; empty means the staff of any agency in the partnership
    * @param facts the case facts on the referral form
-   * @param asks the questions about the referral itself
+   * @param questions the questions about the referral itself
    */
   public record Referral(
       Rule rule,
       List<Owner> by,
       Set<String> facts,
-      List<PathwayQuestion> asks,
+      List<PathwayQuestion> questions,
       Optional<Rule> reasonRule) {
     public Referral {
       by = List.copyOf(by);
-      asks = List.copyOf(asks);
+      questions = List.copyOf(questions);
     }
   }
 }

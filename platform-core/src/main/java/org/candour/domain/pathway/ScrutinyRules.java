@@ -14,10 +14,11 @@ import org.candour.domain.rule.Rule;
  * What makes a type of matter the work of a scrutineer.
  *
  * @param report the duty that submitting the report completes; empty unless it is an audit
- * @param asks the policy's questions about each sampled case
+ * @param questions the policy's questions about each sampled case
  * @param diary whether it holds the scrutineers' diaries
  */
-public record ScrutinyRules(Optional<String> report, List<PathwayQuestion> asks, boolean diary) {
+public record ScrutinyRules(
+    Optional<String> report, List<PathwayQuestion> questions, boolean diary) {
 
   public static final ScrutinyRules NONE = new ScrutinyRules(Optional.empty(), List.of(), false);
 
@@ -49,7 +50,7 @@ public record ScrutinyRules(Optional<String> report, List<PathwayQuestion> asks,
           true);
 
   public ScrutinyRules {
-    asks = List.copyOf(asks);
+    questions = List.copyOf(questions);
   }
 
   public static ScrutinyRules of(ReviewType type) {
@@ -65,7 +66,7 @@ public record ScrutinyRules(Optional<String> report, List<PathwayQuestion> asks,
   public static List<PathwayQuestion> worksheet(ReviewType type) {
     return Stream.of(
             List.of(question(VERDICT, Optional.of(type.rule()))),
-            of(type).asks(),
+            of(type).questions(),
             List.of(question(POINT, Optional.empty())))
         .flatMap(List::stream)
         .toList();

@@ -53,7 +53,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
   Owner owner();
 
   /** Returns the questions asked on completion. */
-  List<PathwayQuestion> asks();
+  List<PathwayQuestion> questions();
 
   /** Returns the effect of this outcome on the review, apart from enabling later steps. */
   default OutcomeEffect effect(String outcome) {
@@ -150,7 +150,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<PathwayQuestion> asks,
+      List<PathwayQuestion> questions,
       List<Option> answers,
       List<Owner> tells,
       boolean byReferral,
@@ -166,11 +166,11 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
     public Obligation {
       limits = List.copyOf(limits);
       answers = List.copyOf(answers);
-      asks =
+      questions =
           owner instanceof Owner.ByAgency
-              ? DefaultReturnQuestion.addIfMissing(asks, answers)
-              : asks;
-      asks = List.copyOf(asks);
+              ? DefaultReturnQuestion.addIfMissing(questions, answers)
+              : questions;
+      questions = List.copyOf(questions);
       tells = List.copyOf(tells);
       involving = Set.copyOf(involving);
     }
@@ -196,7 +196,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
      */
     public boolean needsNoDetails(String answer) {
       return !answers.get(0).id().equals(answer)
-          && asks.stream()
+          && questions.stream()
               .filter(question -> question.rule().isPresent())
               .allMatch(
                   question ->
@@ -217,7 +217,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         StepGuard guard,
         List<TimeLimit> limits,
         Owner owner,
-        List<PathwayQuestion> asks,
+        List<PathwayQuestion> questions,
         List<Option> answers,
         List<Owner> tells,
         boolean byReferral,
@@ -229,7 +229,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           guard,
           limits,
           owner,
-          asks,
+          questions,
           answers,
           tells,
           byReferral,
@@ -259,7 +259,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<PathwayQuestion> asks,
+      List<PathwayQuestion> questions,
       List<DecisionOption> options,
       Optional<String> escalationPath,
       boolean recommends,
@@ -269,7 +269,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       implements Step {
     public Decision {
       limits = List.copyOf(limits);
-      asks = List.copyOf(asks);
+      questions = List.copyOf(questions);
       options = List.copyOf(options);
     }
 
@@ -281,7 +281,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
         StepGuard guard,
         List<TimeLimit> limits,
         Owner owner,
-        List<PathwayQuestion> asks,
+        List<PathwayQuestion> questions,
         List<DecisionOption> options,
         Optional<String> ladder,
         boolean recommends) {
@@ -292,7 +292,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
           guard,
           limits,
           owner,
-          asks,
+          questions,
           options,
           ladder,
           recommends,
@@ -338,7 +338,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<PathwayQuestion> asks,
+      List<PathwayQuestion> questions,
       String of,
       List<EndorsementOutcome> outcomes,
       NoResponseRule silence,
@@ -347,7 +347,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
       implements Step {
     public Endorsement {
       limits = List.copyOf(limits);
-      asks = List.copyOf(asks);
+      questions = List.copyOf(questions);
       outcomes = List.copyOf(outcomes);
     }
 
@@ -366,7 +366,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
     /** Returns whether this many returns reach the limit. */
     public boolean returnLimitReached(int times) {
-      return returns.map(most -> times >= most).orElse(false);
+      return returns.map(maximum -> times >= maximum).orElse(false);
     }
 
     /** Returns the outcomes as options for a body to choose between at a meeting. */
@@ -386,7 +386,7 @@ public sealed interface Step permits Step.Obligation, Step.Decision, Step.Endors
 
   /** Returns the question with which a step that considers the candidates chooses one. */
   default Optional<PathwayQuestion> choiceOfCandidate() {
-    return asks().stream()
+    return questions().stream()
         .filter(ask -> ask.field().kind() == FieldKind.PERSON && dependsOn(RecordFigure.CANDIDATES))
         .findFirst();
   }

@@ -106,8 +106,9 @@ public record StepItems(
   }
 
   /** Returns the questions to validate: those on the form, and any others that were answered. */
-  public List<PathwayQuestion> toValidate(List<PathwayQuestion> asks, Map<String, Value> answers) {
-    return asks.stream()
+  public List<PathwayQuestion> toValidate(
+      List<PathwayQuestion> questions, Map<String, Value> answers) {
+    return questions.stream()
         .filter(ask -> shows(ask) || answers.containsKey(ask.field().id()))
         .toList();
   }

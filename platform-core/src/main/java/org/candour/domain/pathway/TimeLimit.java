@@ -55,9 +55,9 @@ public record TimeLimit(
      * next authority becomes available once the previous one has used it up.
      */
     public Stream<Extension> after(int given) {
-      boolean usedUp = times.filter(most -> given >= most).isPresent();
+      boolean usedUp = times.filter(maximum -> given >= maximum).isPresent();
       boolean waits = !usedUp && times.isPresent() && upTo.isEmpty();
-      int left = times.map(most -> Math.max(0, given - most)).orElse(given);
+      int left = times.map(maximum -> Math.max(0, given - maximum)).orElse(given);
       return Stream.concat(
           usedUp ? Stream.empty() : Stream.of(this),
           waits ? Stream.empty() : beyond.stream().flatMap(next -> next.after(left)));

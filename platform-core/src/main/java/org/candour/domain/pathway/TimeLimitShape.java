@@ -157,7 +157,7 @@ public sealed interface TimeLimitShape {
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
           "It is due at least "
-              + gap.gap().words()
+              + gap.gap().displayText()
               + " before "
               + anchor.name()
               + ". The planned event cannot take place any sooner after it.");
@@ -185,7 +185,7 @@ public sealed interface TimeLimitShape {
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
           "It cannot be planned or done within "
-              + gap.words()
+              + gap.displayText()
               + " before or after: "
               + anchor.name()
               + (eachYear ? ", or of its anniversary." : "."));
@@ -233,7 +233,7 @@ public sealed interface TimeLimitShape {
 
     @Override
     public RuleDescription describe(UnaryOperator<String> steps) {
-      return RuleDescription.of("It cannot be planned or done " + days.words() + ".");
+      return RuleDescription.of("It cannot be planned or done " + days.displayText() + ".");
     }
   }
 
@@ -258,7 +258,7 @@ public sealed interface TimeLimitShape {
     public RuleDescription describe(UnaryOperator<String> steps) {
       return RuleDescription.of(
           "It is due "
-              + recurrence.words()
+              + recurrence.displayText()
               + ", counted from: "
               + anchor.name()
               + until

@@ -33,7 +33,7 @@ public record AtLeast(int count, Optional<QuorumParty> of, RemoteAttendanceRule 
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return "At least " + MemberCountRequirements.members(count) + from() + ".";
   }
 

@@ -50,7 +50,7 @@ public record CappedQuorum(
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     String whom = reading == Reading.OF_THOSE_NEEDED ? "of those " + count : "of all present";
     return Sentence.capitalise(
         "at least "

@@ -26,8 +26,8 @@ public record CombinedQuorum(List<Quorum> parts) implements Quorum {
   }
 
   @Override
-  public String words() {
-    return String.join(" ", parts.stream().map(Quorum::words).toList());
+  public String displayText() {
+    return String.join(" ", parts.stream().map(Quorum::displayText).toList());
   }
 
   @Override

@@ -30,7 +30,7 @@ public record DifferentAgencies(int count, Optional<QuorumParty> among, RemoteAt
             .distinct()
             .toList();
     int here = agencies.size();
-    String says =
+    String message =
         "Representatives of "
             + here
             + (here == 1 ? " agency" : " different agencies")
@@ -44,7 +44,7 @@ public record DifferentAgencies(int count, Optional<QuorumParty> among, RemoteAt
             count,
             here,
             Headcount.names(people.stream()),
-            says,
+            message,
             "a representative from "
                 + (count - here)
                 + " more "
@@ -55,7 +55,7 @@ public record DifferentAgencies(int count, Optional<QuorumParty> among, RemoteAt
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return "Representatives of at least " + count + " different agencies" + kind() + ".";
   }
 

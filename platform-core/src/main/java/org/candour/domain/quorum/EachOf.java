@@ -28,16 +28,16 @@ public record EachOf(List<QuorumParty> parties, RemoteAttendanceRule remote) imp
   private static QuorumRequirement need(
       QuorumParty party, Optional<CountedPerson> met, List<CountedPerson> all) {
     List<String> names = Headcount.names(all.stream());
-    String says =
+    String message =
         met.isPresent()
             ? Sentence.capitalise(party.label()) + ": " + Sentence.and(names) + "."
             : party.absenceMessage();
     return new QuorumRequirement(
-        party.label(), 1, met.isPresent() ? 1 : 0, names, says, party.requirementText(), true);
+        party.label(), 1, met.isPresent() ? 1 : 0, names, message, party.requirementText(), true);
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return "One from each of: "
         + Sentence.and(parties.stream().map(QuorumParty::label).toList())
         + ".";

@@ -36,7 +36,7 @@ public record Headcount(List<CountedPerson> heads, List<UncountedAttendee> notCo
               .or(() -> refusal.apply(attendee))
               .or(() -> seatAlreadyFilled(attendee, seated));
       why.or(() -> alreadyCounted(attendee, seated))
-          .ifPresent(words -> out.add(new UncountedAttendee(attendee, words)));
+          .ifPresent(text -> out.add(new UncountedAttendee(attendee, text)));
       if (why.isEmpty()) {
         seated.computeIfAbsent(attendee.person(), person -> new ArrayList<>()).add(attendee);
       }
@@ -46,7 +46,7 @@ public record Headcount(List<CountedPerson> heads, List<UncountedAttendee> notCo
 
   private static Optional<String> notSeated(Attendee attendee) {
     if (!attendee.as().seated()) {
-      return Optional.of("is " + attendee.as().words() + ", not a member");
+      return Optional.of("is " + attendee.as().displayText() + ", not a member");
     }
     if (attendee.seat().isEmpty()) {
       return Optional.of("is not a member for this case");

@@ -14,7 +14,7 @@ final class MemberCountRequirements {
   static QuorumRequirement need(int needed, List<CountedPerson> here, String qualifier) {
     int count = here.size();
     String label = members(needed) + qualifier;
-    String says =
+    String message =
         count < needed
             ? count
                 + " of the "
@@ -29,7 +29,7 @@ final class MemberCountRequirements {
                 + " needed.";
     List<String> names = Headcount.names(here.stream());
     return new QuorumRequirement(
-        label, needed, count, names, says, more(needed - count) + qualifier, false);
+        label, needed, count, names, message, more(needed - count) + qualifier, false);
   }
 
   static String members(int count) {

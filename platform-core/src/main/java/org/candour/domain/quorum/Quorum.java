@@ -28,7 +28,7 @@ public sealed interface Quorum
   }
 
   /** Describes the requirement. */
-  String words();
+  String displayText();
 
   /** Returns whether remote attendees count; empty if no quorum is set. */
   Optional<RemoteAttendanceRule> remoteRule();

@@ -36,14 +36,14 @@ public record QuorumNotSet(Optional<Quorum> recommended, boolean adopted) implem
 
   private String recommendation() {
     return recommended
-        .map(quorum -> " Recommended: " + Sentence.uncapitalise(quorum.words()))
+        .map(quorum -> " Recommended: " + Sentence.uncapitalise(quorum.displayText()))
         .orElse("");
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return adopted && recommended.isPresent()
-        ? recommended.get().words()
+        ? recommended.get().displayText()
         : QuorumVerdict.NOT_SET + recommendation();
   }
 

@@ -6,7 +6,7 @@ import java.util.List;
  * One requirement of a quorum, with its current status.
  *
  * @param metBy the names of the attendees who count towards it
- * @param says the status, as a sentence
+ * @param message the status, as a sentence
  * @param toMend what is still missing, phrased to follow "you need"
  * @param representative whether it requires one person from a party rather than a number of members
  */
@@ -15,7 +15,7 @@ public record QuorumRequirement(
     int needed,
     int here,
     List<String> metBy,
-    String says,
+    String message,
     String toMend,
     boolean representative) {
   public QuorumRequirement {

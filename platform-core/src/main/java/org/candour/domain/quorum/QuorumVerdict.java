@@ -11,7 +11,10 @@ import org.candour.domain.rule.Sentence;
  * @param notCounted the attendees who do not count
  */
 public record QuorumVerdict(
-    State state, String says, List<QuorumRequirement> needs, List<UncountedAttendee> notCounted) {
+    State state,
+    String message,
+    List<QuorumRequirement> needs,
+    List<UncountedAttendee> notCounted) {
   static final String NOT_SET = "Quorum is not set in the policy.";
 
   public QuorumVerdict {
@@ -39,7 +42,7 @@ public record QuorumVerdict(
     return allows()
         ? new QuorumVerdict(
             State.NOT_QUORATE,
-            "No members are recorded as present. " + says,
+            "No members are recorded as present. " + message,
             state == State.NOT_SET ? List.of() : needs, // a recommendation is not a requirement
             notCounted)
         : this;
@@ -55,18 +58,18 @@ public record QuorumVerdict(
   }
 
   private static String explain(boolean met, List<QuorumRequirement> needs) {
-    List<String> says = new ArrayList<>();
-    says.add((met ? "Quorate" : "Not quorate") + headline(needs) + ".");
+    List<String> sentences = new ArrayList<>();
+    sentences.add((met ? "Quorate" : "Not quorate") + headline(needs) + ".");
     needs.stream()
         .filter(n -> met ? !n.representative() : !n.met())
-        .map(QuorumRequirement::says)
-        .forEach(says::add);
+        .map(QuorumRequirement::message)
+        .forEach(sentences::add);
     if (!met) {
       List<String> missing =
           needs.stream().filter(n -> !n.met()).map(QuorumRequirement::toMend).toList();
-      says.add("To become quorate you need " + Sentence.and(missing) + ".");
+      sentences.add("To become quorate you need " + Sentence.and(missing) + ".");
     }
-    return String.join(" ", says);
+    return String.join(" ", sentences);
   }
 
   private static String headline(List<QuorumRequirement> needs) {

@@ -16,15 +16,15 @@ public enum RemoteAttendanceRule {
   NOT_SAID(""),
   DOES_NOT_COUNT("Members who join online do not count.");
 
-  private final String words;
+  private final String displayText;
 
-  RemoteAttendanceRule(String words) {
-    this.words = words;
+  RemoteAttendanceRule(String text) {
+    this.displayText = text;
   }
 
   /** Returns the rule as a sentence, or an empty string if it is not stated. */
-  public String words() {
-    return words;
+  public String displayText() {
+    return displayText;
   }
 
   Optional<String> refusal(Attendee attendee) {

@@ -33,7 +33,7 @@ public record SeatClass(Optional<String> tag, boolean others, String label) {
    * Describes the subset: "places", "places for the statutory partners", "places for members other
    * than the statutory partners".
    */
-  public String words() {
+  public String displayText() {
     return tag.map(t -> "places for " + (others ? "members other than " : "") + label)
         .orElse("places");
   }

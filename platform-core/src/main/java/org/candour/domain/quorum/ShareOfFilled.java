@@ -30,37 +30,38 @@ public record ShareOfFilled(Threshold bar, SeatClass of, RemoteAttendanceRule re
   private QuorumRequirement need(List<CountedPerson> here, int filled) {
     int needed = of.tag().isEmpty() ? Math.max(1, bar.needed(filled)) : bar.needed(filled);
     List<String> names = Headcount.names(here.stream());
-    String says = here.size() + " present of the " + needed + " needed: " + requirementText(filled);
+    String message =
+        here.size() + " present of the " + needed + " needed: " + requirementText(filled);
     int more = Math.max(0, needed - here.size());
-    return new QuorumRequirement(label(), needed, here.size(), names, says, more(more), false);
+    return new QuorumRequirement(label(), needed, here.size(), names, message, more(more), false);
   }
 
   private String requirementText(int filled) {
-    return bar.words() + " of the " + filled + " filled " + of.words() + ".";
+    return bar.displayText() + " of the " + filled + " filled " + of.displayText() + ".";
   }
 
   private String more(int count) {
-    return count + (count == 1 ? " more person in " : " more people in ") + of.words();
+    return count + (count == 1 ? " more person in " : " more people in ") + of.displayText();
   }
 
   private QuorumRequirement notKnown(List<CountedPerson> here) {
-    String says = "It is not known how many " + of.words() + " are filled.";
+    String message = "It is not known how many " + of.displayText() + " are filled.";
     return new QuorumRequirement(
         label(),
         here.size() + 1,
         here.size(),
         Headcount.names(here.stream()),
-        says,
+        message,
         "an up-to-date list of members",
         false);
   }
 
   private String label() {
-    return bar.words() + " of the filled " + of.words();
+    return bar.displayText() + " of the filled " + of.displayText();
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return Sentence.capitalise(label()) + ".";
   }
 

@@ -44,7 +44,7 @@ public record Threshold(int part, int whole, boolean more) {
   }
 
   /** Describes the threshold: "at least half", "more than 2 in 3", "at least 75". */
-  public String words() {
+  public String displayText() {
     return (more ? "more than " : "at least ") + share();
   }
 

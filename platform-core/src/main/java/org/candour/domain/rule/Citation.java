@@ -8,11 +8,11 @@ public record Citation(String document, String section) {
 
   /** Returns whether the source looks like legislation from its name, such as Children Act 2004. */
   public boolean isLaw() {
-    return LAW.matcher(words()).find();
+    return LAW.matcher(displayText()).find();
   }
 
   /** Formats the document and section as one line. */
-  public String words() {
+  public String displayText() {
     return section.isBlank() ? document : document + ", " + section;
   }
 }

@@ -24,7 +24,7 @@ public record OverrideAuthority(Map<String, String> posts) {
   }
 
   /** Returns the names of the permitted posts, for display. */
-  public String words() {
+  public String displayText() {
     return String.join(" or the ", posts.values());
   }
 }

@@ -5,13 +5,17 @@ import java.util.Optional;
 /**
  * One reason why something was refused, flagged or found. A refusal always lists all its reasons.
  *
- * @param says the message for the user
+ * @param message the message for the user
  * @param remedy what the user can do next
  * @param rule the partnership's rule behind it, if any
  * @param field the input field it concerns, if any
  */
 public record Reason(
-    Kind kind, String says, Optional<String> remedy, Optional<Rule> rule, Optional<String> field) {
+    Kind kind,
+    String message,
+    Optional<String> remedy,
+    Optional<Rule> rule,
+    Optional<String> field) {
 
   /** The kind of reason. Only {@link #RULE} reasons let a report through, flagged as a breach. */
   public enum Kind {
@@ -28,42 +32,44 @@ public record Reason(
   }
 
   /** Creates a reason based on a rule. */
-  public static Reason of(Rule rule, String says) {
-    return new Reason(Kind.RULE, says, Optional.empty(), Optional.of(rule), Optional.empty());
+  public static Reason of(Rule rule, String message) {
+    return new Reason(Kind.RULE, message, Optional.empty(), Optional.of(rule), Optional.empty());
   }
 
   /** Creates a reason based on a rule, for one field. */
-  public static Reason of(Rule rule, String field, String says) {
-    return new Reason(Kind.RULE, says, Optional.empty(), Optional.of(rule), Optional.of(field));
+  public static Reason of(Rule rule, String field, String message) {
+    return new Reason(Kind.RULE, message, Optional.empty(), Optional.of(rule), Optional.of(field));
   }
 
   /** Creates a reason for missing or malformed input. */
-  public static Reason input(String field, String says) {
-    return new Reason(Kind.INPUT, says, Optional.empty(), Optional.empty(), Optional.of(field));
+  public static Reason input(String field, String message) {
+    return new Reason(Kind.INPUT, message, Optional.empty(), Optional.empty(), Optional.of(field));
   }
 
   /** Creates a reason for input that contradicts the journal. */
-  public static Reason integrity(String field, String says) {
-    return new Reason(Kind.INTEGRITY, says, Optional.empty(), Optional.empty(), Optional.of(field));
+  public static Reason integrity(String field, String message) {
+    return new Reason(
+        Kind.INTEGRITY, message, Optional.empty(), Optional.empty(), Optional.of(field));
   }
 
   /** Creates a reason for a missing permission. */
-  public static Reason authority(String says) {
-    return new Reason(Kind.AUTHORITY, says, Optional.empty(), Optional.empty(), Optional.empty());
+  public static Reason authority(String message) {
+    return new Reason(
+        Kind.AUTHORITY, message, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Returns a copy with this remedy. */
   public Reason withRemedy(String whatToDo) {
-    return new Reason(kind, says, Optional.of(whatToDo), rule, field);
+    return new Reason(kind, message, Optional.of(whatToDo), rule, field);
   }
 
   /** Returns a copy for this input field. */
   public Reason about(String input) {
-    return new Reason(kind, says, remedy, rule, Optional.of(input));
+    return new Reason(kind, message, remedy, rule, Optional.of(input));
   }
 
   /** Returns a copy that cites this rule. */
   public Reason withRule(Rule rule) {
-    return new Reason(kind, says, remedy, Optional.of(rule), field);
+    return new Reason(kind, message, remedy, Optional.of(rule), field);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record Rule(
     RuleId id,
-    String says,
+    String text,
     Enforcement level,
     Citation cites,
     Optional<String> assumed,
@@ -24,21 +24,21 @@ public record Rule(
   /** Creates a local rule. */
   public Rule(
       RuleId id,
-      String says,
+      String text,
       Enforcement level,
       Citation cites,
       Optional<String> assumed,
       Optional<OverrideAuthority> setAside) {
-    this(id, says, level, cites, assumed, setAside, false, Optional.empty());
+    this(id, text, level, cites, assumed, setAside, false, Optional.empty());
   }
 
   /** Creates a rule with no restriction on who may override it. */
-  public Rule(RuleId id, String says, Enforcement level, Citation cites, Optional<String> assumed) {
-    this(id, says, level, cites, assumed, Optional.empty());
+  public Rule(RuleId id, String text, Enforcement level, Citation cites, Optional<String> assumed) {
+    this(id, text, level, cites, assumed, Optional.empty());
   }
 
   /** Returns a copy with another enforcement level. */
   public Rule at(Enforcement other) {
-    return new Rule(id, says, other, cites, assumed, setAside, national, departure);
+    return new Rule(id, text, other, cites, assumed, setAside, national, departure);
   }
 }

@@ -36,7 +36,7 @@ public record AtInstant(Instant instant) implements EventTime {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return LondonTime.format(instant);
   }
 }

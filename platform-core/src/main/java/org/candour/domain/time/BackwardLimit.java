@@ -10,7 +10,7 @@ public record BackwardLimit(Limit gap) implements Limit {
 
   public BackwardLimit {
     if (gap.endsAtExactTime() || gap instanceof BackwardLimit) {
-      throw new IllegalArgumentException("Not counted back: " + gap.words());
+      throw new IllegalArgumentException("Not counted back: " + gap.displayText());
     }
   }
 
@@ -34,13 +34,13 @@ public record BackwardLimit(Limit gap) implements Limit {
   }
 
   @Override
-  public String words() {
-    return gap.words() + " before";
+  public String displayText() {
+    return gap.displayText() + " before";
   }
 
   @Override
   public String since(String event) {
-    return gap.words() + " before " + event;
+    return gap.displayText() + " before " + event;
   }
 
   @Override

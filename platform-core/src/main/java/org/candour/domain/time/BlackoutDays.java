@@ -25,7 +25,7 @@ public sealed interface BlackoutDays
   /** Returns the first permitted day on or after this one. */
   LocalDate firstAllowedFrom(LocalDate day);
 
-  String words();
+  String displayText();
 
   /** Blocks the day of an event and a gap before and after it. */
   static BlackoutDays around(Limit gap, EventTime event, WorkingCalendar calendar) {
@@ -47,13 +47,13 @@ public sealed interface BlackoutDays
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return "from "
           + LondonTime.format(first)
           + " to "
           + LondonTime.format(last)
           + ", within "
-          + gap.words()
+          + gap.displayText()
           + " of "
           + LondonTime.format(event.day());
     }
@@ -72,7 +72,7 @@ public sealed interface BlackoutDays
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return "from " + LondonTime.format(first) + " to " + LondonTime.format(last);
     }
   }
@@ -101,9 +101,9 @@ public sealed interface BlackoutDays
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return "within "
-          + gap.words()
+          + gap.displayText()
           + " of "
           + LondonTime.format(event.day())
           + " or of its anniversary";
@@ -138,7 +138,7 @@ public sealed interface BlackoutDays
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return describeDays(days);
     }
 
@@ -179,7 +179,7 @@ public sealed interface BlackoutDays
     }
 
     @Override
-    public String words() {
+    public String displayText() {
       return "from " + DAY.format(first) + " to " + DAY.format(last) + " each year";
     }
   }

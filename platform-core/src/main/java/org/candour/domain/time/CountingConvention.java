@@ -12,13 +12,13 @@ public enum CountingConvention {
   /** Day 1 is the day of receipt, or the next working day when that is not one. */
   RECEIPT_IS_DAY_1("the day of receipt is day 1");
 
-  private final String words;
+  private final String displayText;
 
-  CountingConvention(String words) {
-    this.words = words;
+  CountingConvention(String text) {
+    this.displayText = text;
   }
 
-  public String words() {
-    return words;
+  public String displayText() {
+    return displayText;
   }
 }

@@ -26,7 +26,7 @@ public record Days(int count) implements Limit {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return LimitAmounts.format(count, "day");
   }
 }

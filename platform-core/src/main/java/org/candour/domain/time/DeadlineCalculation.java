@@ -86,7 +86,7 @@ public record DeadlineCalculation(
   }
 
   /** Returns the deadline and an explanation of how it was calculated. */
-  public String words() {
+  public String displayText() {
     return date() + ": " + limit.explain(this) + provisionalNote();
   }
 

@@ -36,12 +36,14 @@ public record EarliestDeadline(List<DeadlineCalculation> calculations) {
   public String explain() {
     List<DeadlineCalculation> others = others();
     if (others.isEmpty()) {
-      return governing().words();
+      return governing().displayText();
     }
     return others.stream()
-        .map(DeadlineCalculation::words)
+        .map(DeadlineCalculation::displayText)
         .collect(
             Collectors.joining(
-                "; ", governing().words() + ". This is the earliest deadline. Also applies: ", ""));
+                "; ",
+                governing().displayText() + ". This is the earliest deadline. Also applies: ",
+                ""));
   }
 }

@@ -44,10 +44,10 @@ public sealed interface EventTime permits AtInstant, OnDate {
   boolean dayOnly();
 
   /** Formats it to the known precision. */
-  String words();
+  String displayText();
 
   /** Formats it, adding the reason if the day is not a working day. */
-  default String words(Optional<String> closed) {
-    return words() + closed.map(why -> ", not a working day: " + why).orElse("");
+  default String displayText(Optional<String> closed) {
+    return displayText() + closed.map(why -> ", not a working day: " + why).orElse("");
   }
 }

@@ -37,7 +37,7 @@ public record Hours(int count) implements Limit {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return LimitAmounts.format(count, "hour");
   }
 
@@ -45,8 +45,11 @@ public record Hours(int count) implements Limit {
   public String explain(DeadlineCalculation calculation) {
     EventTime anchor = calculation.anchor();
     return anchor.dayOnly()
-        ? words() + " from the start of " + anchor.words() + ", because the time is not known"
-        : words() + " after " + anchor.words();
+        ? displayText()
+            + " from the start of "
+            + anchor.displayText()
+            + ", because the time is not known"
+        : displayText() + " after " + anchor.displayText();
   }
 
   @Override

@@ -10,7 +10,7 @@ public record InclusiveLimit(Limit of) implements Limit {
 
   public InclusiveLimit {
     if (of.endsAtExactTime() || of instanceof BackwardLimit || of instanceof InclusiveLimit) {
-      throw new IllegalArgumentException("No first day belongs to this: " + of.words());
+      throw new IllegalArgumentException("No first day belongs to this: " + of.displayText());
     }
   }
 
@@ -30,18 +30,20 @@ public record InclusiveLimit(Limit of) implements Limit {
   }
 
   @Override
-  public String words() {
-    return of.words() + " with the first day";
+  public String displayText() {
+    return of.displayText() + " with the first day";
   }
 
   @Override
   public String since(String event) {
-    return of.words() + " from and including the day of: " + event;
+    return of.displayText() + " from and including the day of: " + event;
   }
 
   @Override
   public String explain(DeadlineCalculation calculation) {
-    return of.words() + " from and including " + LondonTime.format(calculation.anchor().day());
+    return of.displayText()
+        + " from and including "
+        + LondonTime.format(calculation.anchor().day());
   }
 
   @Override

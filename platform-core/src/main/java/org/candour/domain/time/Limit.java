@@ -23,16 +23,16 @@ public sealed interface Limit
   DeadlineCalculation from(EventTime anchor, WorkingCalendar calendar);
 
   /** Describes the amount: 15 working days. */
-  String words();
+  String displayText();
 
   /** Explains how a deadline was calculated: 6 months after 31 August 2026. */
   default String explain(DeadlineCalculation calculation) {
-    return words() + " after " + LondonTime.format(calculation.anchor().day());
+    return displayText() + " after " + LondonTime.format(calculation.anchor().day());
   }
 
   /** Describes the amount relative to an event: 6 months after the referral. */
   default String since(String event) {
-    return words() + " after " + event;
+    return displayText() + " after " + event;
   }
 
   /** Returns whether it ends at a time of day rather than at the end of a day. */

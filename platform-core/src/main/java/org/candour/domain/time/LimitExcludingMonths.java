@@ -18,7 +18,7 @@ public record LimitExcludingMonths(Limit of, Set<Month> months) implements Limit
   public LimitExcludingMonths {
     months = Set.copyOf(months);
     if (!mayLeaveOut(of) || months.isEmpty() || months.size() == Month.values().length) {
-      throw new IllegalArgumentException("No days can be counted so: " + of.words());
+      throw new IllegalArgumentException("No days can be counted so: " + of.displayText());
     }
   }
 
@@ -72,8 +72,8 @@ public record LimitExcludingMonths(Limit of, Set<Month> months) implements Limit
   }
 
   @Override
-  public String words() {
-    return of.words() + skippedMonthsText();
+  public String displayText() {
+    return of.displayText() + skippedMonthsText();
   }
 
   @Override

@@ -25,7 +25,7 @@ public record Months(int count, boolean andAHalf) implements Limit {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     if (!andAHalf) {
       return LimitAmounts.format(count, "month");
     }

@@ -9,13 +9,13 @@ public record OfficeDaysCount(Limit of) implements Limit {
 
   public OfficeDaysCount {
     if (!inWorkingDays(of)) {
-      throw new IllegalArgumentException("Every day counts in it: " + of.words());
+      throw new IllegalArgumentException("Every day counts in it: " + of.displayText());
     }
   }
 
   /** A limit in words without the remark on closed days, wherever that is nested in it. */
   public static String bareWords(Limit limit) {
-    return limit.words().replace(SUFFIX, "");
+    return limit.displayText().replace(SUFFIX, "");
   }
 
   /** Returns whether a limit skips non-working days. */
@@ -40,8 +40,8 @@ public record OfficeDaysCount(Limit of) implements Limit {
   }
 
   @Override
-  public String words() {
-    return of.words() + SUFFIX;
+  public String displayText() {
+    return of.displayText() + SUFFIX;
   }
 
   @Override

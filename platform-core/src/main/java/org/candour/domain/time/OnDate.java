@@ -27,7 +27,7 @@ public record OnDate(LocalDate day) implements EventTime {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return LondonTime.format(day);
   }
 }

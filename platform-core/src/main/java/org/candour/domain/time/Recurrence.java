@@ -15,7 +15,7 @@ public record Recurrence(Limit period, boolean fromTheLast) {
 
   public Recurrence {
     if (!mayRepeat(period)) {
-      throw new IllegalArgumentException("This does not come round: " + period.words());
+      throw new IllegalArgumentException("This does not come round: " + period.displayText());
     }
   }
 
@@ -118,8 +118,8 @@ public record Recurrence(Limit period, boolean fromTheLast) {
   }
 
   /** Describes the recurrence: every 3 months, or every 3 months from when it was last done. */
-  public String words() {
-    String periodText = period.words();
+  public String displayText() {
+    String periodText = period.displayText();
     String every = "every " + (periodText.startsWith("1 ") ? periodText.substring(2) : periodText);
     return fromTheLast ? every + " from when it was last done" : every;
   }

@@ -9,7 +9,7 @@ import java.time.LocalDate;
 public record SkippedDay(LocalDate day, String why) {
 
   /** Formats it as: 3 April 2026 (Good Friday). */
-  public String words() {
+  public String displayText() {
     return LondonTime.format(day) + " (" + why + ")";
   }
 }

@@ -17,7 +17,11 @@ public record TimeWindow(Limit opens, Limit closes) {
     DeadlineCalculation end = closes.from(MONDAY, ORDINARY);
     if (end.isLate(opens.from(MONDAY, ORDINARY).reached())) {
       throw new IllegalArgumentException(
-          "A window cannot close (" + closes.words() + ") before it opens (" + opens.words() + ")");
+          "A window cannot close ("
+              + closes.displayText()
+              + ") before it opens ("
+              + opens.displayText()
+              + ")");
     }
   }
 
@@ -26,7 +30,7 @@ public record TimeWindow(Limit opens, Limit closes) {
     return new WindowCalculation(opens.from(anchor, calendar), closes.from(anchor, calendar));
   }
 
-  public String words() {
-    return "between " + opens.words() + " and " + closes.words();
+  public String displayText() {
+    return "between " + opens.displayText() + " and " + closes.displayText();
   }
 }

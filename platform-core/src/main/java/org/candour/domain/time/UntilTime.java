@@ -11,7 +11,7 @@ public record UntilTime(Limit of, LocalTime time) implements Limit {
 
   public UntilTime {
     if (of.endsAtExactTime()) {
-      throw new IllegalArgumentException("It ends at a moment already: " + of.words());
+      throw new IllegalArgumentException("It ends at a moment already: " + of.displayText());
     }
   }
 
@@ -31,8 +31,8 @@ public record UntilTime(Limit of, LocalTime time) implements Limit {
   }
 
   @Override
-  public String words() {
-    return of.words() + ", by " + LondonTime.format(time);
+  public String displayText() {
+    return of.displayText() + ", by " + LondonTime.format(time);
   }
 
   @Override

@@ -16,7 +16,7 @@ public record Weeks(int count) implements Limit {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return LimitAmounts.format(count, "week");
   }
 }

@@ -17,6 +17,6 @@ public record WindowCalculation(DeadlineCalculation opens, DeadlineCalculation c
   }
 
   public String explain() {
-    return "Not before " + opens.words() + ". Not after " + closes.words();
+    return "Not before " + opens.displayText() + ". Not after " + closes.displayText();
   }
 }

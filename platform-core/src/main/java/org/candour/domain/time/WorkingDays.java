@@ -53,9 +53,9 @@ public record WorkingDays(int count, CountingConvention counting) implements Lim
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     String amount = LimitAmounts.format(count, "working day");
-    return inclusive() ? amount + " (" + counting.words() + ")" : amount;
+    return inclusive() ? amount + " (" + counting.displayText() + ")" : amount;
   }
 
   @Override
@@ -72,7 +72,7 @@ public record WorkingDays(int count, CountingConvention counting) implements Lim
   }
 
   private String explainElapsed(DeadlineCalculation calculation) {
-    return words()
+    return displayText()
         + " after "
         + LondonTime.format(calculation.anchor().day())
         + " (counted as day 0)";
@@ -98,7 +98,7 @@ public record WorkingDays(int count, CountingConvention counting) implements Lim
     if (WorkingCalendar.weekendBetween(from, until)) {
       left.add("weekends");
     }
-    skipped.forEach(skippedDay -> left.add(skippedDay.words()));
+    skipped.forEach(skippedDay -> left.add(skippedDay.displayText()));
     return left.isEmpty() ? "" : ", not counting " + ListPhrase.of(left);
   }
 

@@ -36,9 +36,9 @@ public record AccessDecision(boolean open, List<AccessReason> accessReasons) {
   /**
    * A reason for access.
    *
-   * @param says its description, which names no person
+   * @param message its description, which names no person
    * @param office whether it is a business unit or scrutineer post
    * @param until the last day it applies; empty if open-ended
    */
-  public record AccessReason(String says, boolean office, Optional<LocalDate> until) {}
+  public record AccessReason(String message, boolean office, Optional<LocalDate> until) {}
 }

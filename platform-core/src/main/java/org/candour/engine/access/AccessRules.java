@@ -103,7 +103,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
   }
 
   private static void add(Map<String, AccessReason> grounds, AccessReason ground) {
-    grounds.putIfAbsent(ground.says(), ground);
+    grounds.putIfAbsent(ground.message(), ground);
   }
 
   public Parties parties() {
@@ -263,7 +263,7 @@ public record AccessRules(CaseFile caseFile, Assessment whole) {
       return Stream.empty();
     }
     Body body = constitution.body();
-    String why = body.name() + " " + concern.says();
+    String why = body.name() + " " + concern.message();
     return body.seatsFor(whole.facts()).stream()
         .map(seat -> new Party(code(body, seat, concern.framework()), why, Optional.empty()))
         .distinct();

@@ -43,7 +43,7 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
     if (part.contact().isPresent()) {
       return named;
     }
-    String why = concern.saysOf(agency);
+    String why = concern.describe(agency);
     Stream<Party> standIns =
         concern.by() == InvolvementKind.REFERRAL
             ? Stream.of(party(Parties.contact(agency), why))
@@ -86,13 +86,13 @@ record AgencyParties(CaseFile caseFile, Assessment whole, AccessRecord record) {
    */
   Stream<Party> referrers() {
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
-        .filter(known -> known.isActive() && known.what() instanceof ReviewOpened)
+        .filter(known -> known.isActive() && known.event() instanceof ReviewOpened)
         .filter(known -> whole.matter().isEmpty())
         .filter(
             known ->
                 !Authority.recordedByBusinessUnit(
                     known.entry(), caseFile.frameworks(), caseFile.appointments()))
-        .map(known -> referrer((ReviewOpened) known.what(), known));
+        .map(known -> referrer((ReviewOpened) known.event(), known));
   }
 
   private Party referrer(ReviewOpened opened, KnownEntry known) {

@@ -117,7 +117,9 @@ final class AnswerRedactor {
                                 step.state() == StepStatus.State.WAITS
                                     || step.state() == StepStatus.State.NOT_ASKED)
                         .filter(
-                            step -> step.step().asks().stream().anyMatch(PathwayQuestion::isUpload))
+                            step ->
+                                step.step().questions().stream()
+                                    .anyMatch(PathwayQuestion::isUpload))
                         .isPresent());
   }
 
@@ -137,18 +139,18 @@ final class AnswerRedactor {
   }
 
   /** Returns the journal with the withheld answers removed. */
-  List<JournalEntry> redact(List<JournalEntry> journal, Set<Long> places) {
+  List<JournalEntry> redact(List<JournalEntry> journal, Set<Long> sequences) {
     return journal.stream()
-        .map(entry -> places.contains(entry.place()) ? without(entry) : entry)
+        .map(entry -> sequences.contains(entry.sequence()) ? without(entry) : entry)
         .toList();
   }
 
   private static JournalEntry without(JournalEntry entry) {
     return new JournalEntry(
         entry.subject(),
-        entry.place(),
+        entry.sequence(),
         entry.metadata(),
-        without(entry.what()),
+        without(entry.event()),
         without(entry.verdict()));
   }
 
@@ -181,36 +183,37 @@ final class AnswerRedactor {
   }
 
   /** Returns the review without the responses to duties whose answers are withheld. */
-  ReviewStatus redact(ReviewStatus review, Set<Long> places) {
+  ReviewStatus redact(ReviewStatus review, Set<Long> sequences) {
     return hidden.isEmpty()
         ? review
         : review.with(
-            review.steps().stream().map(step -> redact(review.review(), step, places)).toList());
+            review.steps().stream().map(step -> redact(review.review(), step, sequences)).toList());
   }
 
-  private StepStatus redact(String review, StepStatus step, Set<Long> places) {
+  private StepStatus redact(String review, StepStatus step, Set<Long> sequences) {
     return step.step() instanceof Step.Obligation
             && hidden.contains(new ReviewStepKey(review, step.step().id()))
-        ? step.withholding(agencies, step.place().map(places::contains).orElse(true))
+        ? step.withholding(agencies, step.sequence().map(sequences::contains).orElse(true))
         : step;
   }
 
   /** Returns the sequence numbers of the entries to redact, including their corrections. */
   Set<Long> redactedSequenceNumbers(List<JournalEntry> journal) {
-    Set<Long> places = new HashSet<>();
+    Set<Long> sequences = new HashSet<>();
     Set<Long> takenBack = withdrawnReturns();
     for (JournalEntry entry : journal) {
-      JournalEvent event = entry.what();
-      boolean corrects = ReviewJournalIndex.targetEntry(event).map(places::contains).orElse(false);
+      JournalEvent event = entry.event();
+      boolean corrects =
+          ReviewJournalIndex.targetEntry(event).map(sequences::contains).orElse(false);
       boolean forOthers =
-          isHidden(event) || isIneffectiveReferral(entry) || takenBack.contains(entry.place());
+          isHidden(event) || isIneffectiveReferral(entry) || takenBack.contains(entry.sequence());
       if (corrects
           || (forOthers && !isOwn(entry) && !reader.isSharedWith(entry))
           || isUnsentAttachment(entry)) {
-        places.add(entry.place());
+        sequences.add(entry.sequence());
       }
     }
-    return places;
+    return sequences;
   }
 
   /**
@@ -221,8 +224,8 @@ final class AnswerRedactor {
     return seesAll
         ? Set.of()
         : KnownEntry.upTo(Instant.MAX, caseFile.journal()).stream()
-            .filter(known -> known.withdrawn() && isOfReturn(known.what()))
-            .map(KnownEntry::place)
+            .filter(known -> known.withdrawn() && isOfReturn(known.event()))
+            .map(KnownEntry::sequence)
             .collect(Collectors.toSet());
   }
 
@@ -237,7 +240,7 @@ final class AnswerRedactor {
    */
   private boolean isIneffectiveReferral(JournalEntry entry) {
     return !seesAll
-        && entry.what() instanceof ReviewOpened opened
+        && entry.event() instanceof ReviewOpened opened
         && !startedReviews.contains(opened.review())
         && caseFile
             .frameworks()
@@ -256,7 +259,7 @@ final class AnswerRedactor {
 
   /** A file attached to a return is visible only to the agency until the return is submitted. */
   private boolean isUnsentAttachment(JournalEntry entry) {
-    return entry.what() instanceof FileAttached file
+    return entry.event() instanceof FileAttached file
         && file.agency().filter(agency -> !authority.represents(person, agency)).isPresent()
         && !authority.isBusinessUnit(entry.metadata().by().person())
         && file.of()
@@ -297,7 +300,7 @@ final class AnswerRedactor {
   /** People can always see their own answers and those of their agency. */
   private boolean isOwn(JournalEntry entry) {
     return entry.metadata().by().person().equals(person)
-        || agencyOf(entry.what()).map(agencies::contains).orElse(false);
+        || agencyOf(entry.event()).map(agencies::contains).orElse(false);
   }
 
   private static Optional<String> agencyOf(JournalEvent event) {

@@ -70,8 +70,8 @@ record AssessmentFilter(
         new LazyList<>(
             () ->
                 assessment.findings().stream()
-                    .filter(finding -> !withheld.contains(finding.place()))
-                    .filter(finding -> reads || isVisible(finding.place()))
+                    .filter(finding -> !withheld.contains(finding.sequence()))
+                    .filter(finding -> reads || isVisible(finding.sequence()))
                     .toList()),
         assessment.mistake(),
         reader.audits() ? assessment.toLookAt() : List.of(),
@@ -80,8 +80,8 @@ record AssessmentFilter(
             : ActionPlan.of(KnownEntry.upTo(assessment.knownAt(), visible)));
   }
 
-  private boolean isVisible(long place) {
-    return visible.stream().anyMatch(entry -> entry.place() == place);
+  private boolean isVisible(long sequence) {
+    return visible.stream().anyMatch(entry -> entry.sequence() == sequence);
   }
 
   private boolean concernsReader(ReviewStatus shown) {
@@ -91,11 +91,12 @@ record AssessmentFilter(
         || visible.stream()
             .anyMatch(
                 entry ->
-                    entry.what() instanceof CommentEvent comment && comment.review().equals(id))
+                    entry.event() instanceof CommentEvent comment && comment.review().equals(id))
         || shared.stream().anyMatch(step -> step.review().equals(id))
         || visible.stream()
             .anyMatch(
-                entry -> entry.what() instanceof ActionAgreed action && action.review().equals(id));
+                entry ->
+                    entry.event() instanceof ActionAgreed action && action.review().equals(id));
   }
 
   /**
@@ -121,7 +122,7 @@ record AssessmentFilter(
     Set<String> needed = new HashSet<>();
     review.steps().stream()
         .filter(step -> step.step() instanceof Step.Obligation && reader.hasTask(review, step))
-        .flatMap(step -> step.step().asks().stream())
+        .flatMap(step -> step.step().questions().stream())
         .forEach(
             question -> {
               if (!question.mustBe().isEmpty()) {
@@ -213,7 +214,7 @@ record AssessmentFilter(
         step.due(),
         step.outcome().filter(outcome -> owns),
         step.outcomeLabel().filter(label -> owns),
-        step.place().filter(place -> owns),
+        step.sequence().filter(sequence -> owns),
         step.met(),
         step.planned(),
         Map.of(),

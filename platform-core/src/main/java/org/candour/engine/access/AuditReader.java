@@ -52,26 +52,26 @@ final class AuditReader {
                         && !step.byAgency().keySet().containsAll(own))
             .isPresent();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof AuditEvent.AuditSubjectRecorded recorded) {
-        currentSubjects.put(recorded.subject(), entry.place());
-      } else if (entry.what() instanceof AuditEvent.AuditSubjectRemoved removed) {
+      if (entry.event() instanceof AuditEvent.AuditSubjectRecorded recorded) {
+        currentSubjects.put(recorded.subject(), entry.sequence());
+      } else if (entry.event() instanceof AuditEvent.AuditSubjectRemoved removed) {
         currentSubjects.remove(removed.subject());
-      } else if (entry.what() instanceof AuditEvent.AuditConcernRaised concern
+      } else if (entry.event() instanceof AuditEvent.AuditConcernRaised concern
           && reader.represents(concern.agency())) {
-        ownConcerns.add(entry.place());
+        ownConcerns.add(entry.sequence());
       }
     }
   }
 
   /** Whether they read the entry with its answers. */
   boolean readsWhole(JournalEntry entry) {
-    AuditEvent event = (AuditEvent) entry.what();
+    AuditEvent event = (AuditEvent) entry.event();
     boolean fullReader = reader.reads(event.review());
     if (oversees) {
       return true;
     }
     if (event instanceof AuditEvent.AuditSubjectRecorded) {
-      return asked && currentSubjects.containsValue(entry.place());
+      return asked && currentSubjects.containsValue(entry.sequence());
     }
     if (event instanceof AuditEvent.AuditFormSent form) {
       return (fullReader && !owes) || reader.represents(form.agency());
@@ -83,7 +83,7 @@ final class AuditReader {
       return ownConcerns.contains(update.concern());
     }
     return event instanceof AuditEvent.AuditConcernRaised
-        ? ownConcerns.contains(entry.place())
+        ? ownConcerns.contains(entry.sequence())
         : fullReader || asked;
   }
 

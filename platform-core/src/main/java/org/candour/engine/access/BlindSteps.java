@@ -71,13 +71,13 @@ record BlindSteps(CaseReader reader, Assessment whole) {
   }
 
   private static HiddenStep hidden(ReviewStatus review, Step step, Step other) {
-    String says =
+    String message =
         "“"
             + other.name()
             + "” will be shown to you when both it and “"
             + step.name()
             + "” have been recorded.";
-    return new HiddenStep(review.review(), other, Reason.of(step.rule(), says));
+    return new HiddenStep(review.review(), other, Reason.of(step.rule(), message));
   }
 
   /** The journal without the hidden steps and everything that follows from them. */
@@ -85,8 +85,8 @@ record BlindSteps(CaseReader reader, Assessment whole) {
     Derived derived = new Derived(withLaterSteps(hidden));
     List<JournalEntry> visible = new ArrayList<>();
     for (JournalEntry entry : journal) {
-      if (derived.includes(entry.what())
-          || (derived.mayBeQuotedBy(entry.what()) && !reader.wrote(entry))) {
+      if (derived.includes(entry.event())
+          || (derived.mayBeQuotedBy(entry.event()) && !reader.wrote(entry))) {
         derived.add(entry);
       } else {
         visible.add(entry);
@@ -113,7 +113,7 @@ record BlindSteps(CaseReader reader, Assessment whole) {
   /** What has been found to derive from the hidden steps, while the journal is read in order. */
   private static final class Derived {
     private final Set<ReviewStepKey> steps;
-    private final Set<Long> places = new HashSet<>();
+    private final Set<Long> sequences = new HashSet<>();
     private final Set<String> recommendations = new HashSet<>();
     private final Set<String> actions = new HashSet<>();
 
@@ -122,10 +122,10 @@ record BlindSteps(CaseReader reader, Assessment whole) {
     }
 
     void add(JournalEntry entry) {
-      places.add(entry.place());
-      if (entry.what() instanceof Recommended recommended) {
+      sequences.add(entry.sequence());
+      if (entry.event() instanceof Recommended recommended) {
         recommendations.add(recommended.recommendation());
-      } else if (entry.what() instanceof ActionAgreed agreed) {
+      } else if (entry.event() instanceof ActionAgreed agreed) {
         actions.add(agreed.action());
         steps.add(
             new ReviewStepKey(agreed.review(), agreed.action())); // its files are attached here
@@ -153,17 +153,17 @@ record BlindSteps(CaseReader reader, Assessment whole) {
         return isHidden(asked.review(), Optional.of(asked.step()));
       }
       if (event instanceof ChallengeAnswered answer) {
-        return places.contains(answer.place());
+        return sequences.contains(answer.place());
       }
       Optional<ReviewStepKey> step =
           event instanceof FileAttached file ? file.of() : ReviewStepKey.from(event);
       return step.filter(steps::contains).isPresent()
-          || ReviewJournalIndex.targetEntry(event).filter(places::contains).isPresent();
+          || ReviewJournalIndex.targetEntry(event).filter(sequences::contains).isPresent();
     }
 
     /** Once the other side has acted, text that names no step of its own may repeat its view. */
     boolean mayBeQuotedBy(JournalEvent event) {
-      return !places.isEmpty() && EventTraits.of(event).mayQuote() && !namesItsStep(event);
+      return !sequences.isEmpty() && EventTraits.of(event).mayQuote() && !namesItsStep(event);
     }
 
     private static boolean namesItsStep(JournalEvent event) {

@@ -24,16 +24,18 @@ public record BodyVisibility(PersonId person, boolean member) {
    */
   public List<JournalEntry> history(List<JournalEntry> journal, Predicate<JournalEntry> inScope) {
     List<JournalEntry> visible = new ArrayList<>();
-    Set<Long> places = new HashSet<>();
+    Set<Long> sequences = new HashSet<>();
     for (JournalEntry entry : journal) {
-      Audience audience = EventTraits.of(entry.what()).audience();
+      Audience audience = EventTraits.of(entry.event()).audience();
       boolean listed =
           audience == Audience.AMENDED_ENTRY
-              ? ReviewJournalIndex.targetEntry(entry.what()).filter(places::contains).isPresent()
+              ? ReviewJournalIndex.targetEntry(entry.event())
+                  .filter(sequences::contains)
+                  .isPresent()
               : (audience == Audience.MEETING || audience == Audience.AGENDA_ITEM)
                   && inScope.test(entry);
       if (listed) {
-        places.add(entry.place());
+        sequences.add(entry.sequence());
         visible.add(disclosed(entry));
       }
     }
@@ -42,6 +44,6 @@ public record BodyVisibility(PersonId person, boolean member) {
 
   private JournalEntry disclosed(JournalEntry entry) {
     boolean whole = member || entry.metadata().by().person().equals(person);
-    return whole ? entry : entry.withEvent(entry.what().withAnswers(Map.of()));
+    return whole ? entry : entry.withEvent(entry.event().withAnswers(Map.of()));
   }
 }

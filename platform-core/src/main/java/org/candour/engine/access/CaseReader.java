@@ -115,13 +115,13 @@ final class CaseReader {
 
   /** Whether an entry is one of the {@link SharedDocuments}. */
   boolean isSharedWith(JournalEntry entry) {
-    if (audits || !(entry.what() instanceof FileEvent || entry.what() instanceof CommentEvent)) {
+    if (audits || !(entry.event() instanceof FileEvent || entry.event() instanceof CommentEvent)) {
       return false;
     }
     if (sharedDocuments == null) {
-      sharedDocuments = new SharedDocuments(caseFile, assessment, this).places();
+      sharedDocuments = new SharedDocuments(caseFile, assessment, this).sequences();
     }
-    return sharedDocuments.contains(entry.place());
+    return sharedDocuments.contains(entry.sequence());
   }
 
   boolean referred(String review) {
@@ -180,10 +180,10 @@ final class CaseReader {
         .filter(JournalEntry::effective)
         .filter(
             entry ->
-                entry.what() instanceof ProgressEvent.StepDone done
+                entry.event() instanceof ProgressEvent.StepDone done
                     && done.agency().filter(this::represents).isPresent()
                     && returns.contains(new ReviewStepKey(done.review(), done.step())))
-        .map(JournalEntry::place)
+        .map(JournalEntry::sequence)
         .max(Long::compare);
   }
 

@@ -91,12 +91,12 @@ public record CaseVisibilityFilter(
     EntryFilter entries = new EntryFilter(reader, now, redactor.shared(), journal);
     Set<Long> restricted = redactor.redactedSequenceNumbers(entries.visible());
     List<JournalEntry> visible = redactor.redact(entries.visible(), restricted);
-    Set<Long> redacted = union(restricted, entries.redactedPlaces());
+    Set<Long> redacted = union(restricted, entries.redactedSequences());
     Assessment narrowed =
         new AssessmentFilter(caseFile, reader, visible, redactor.shared())
             .apply(
                 assessment.redacted(review -> redactor.redact(review, restricted)),
-                union(redacted, entries.hiddenPlaces()));
+                union(redacted, entries.hiddenSequences()));
     Set<String> limited =
         Stream.concat(
                 Stream.of(ReviewType.OF_CASE), now.reviews().stream().map(ReviewStatus::review))
@@ -199,9 +199,9 @@ public record CaseVisibilityFilter(
     }
     Optional<Long> amended = ReviewJournalIndex.targetEntry(event);
     if (amended.isPresent()) {
-      long place = amended.get();
-      return caseFile.journal().stream().anyMatch(entry -> entry.place() == place)
-          && visible.journal().stream().noneMatch(entry -> entry.place() == place);
+      long sequence = amended.get();
+      return caseFile.journal().stream().anyMatch(entry -> entry.sequence() == sequence)
+          && visible.journal().stream().noneMatch(entry -> entry.sequence() == sequence);
     }
     if (event instanceof ActionEvent update && !(event instanceof ActionAgreed)) {
       return now.plan().action(update.action()).isPresent()

@@ -84,7 +84,7 @@ final class EntryFilter {
           reader.wrote(entry) || reader.isSharedWith(entry)
               ? Disclosure.WHOLE
               : disclosure(journal, index);
-      disclosed.put(entry.place(), disclosure);
+      disclosed.put(entry.sequence(), disclosure);
       if (disclosure != Disclosure.HIDDEN) {
         visible.add(disclosure == Disclosure.WHOLE ? entry : redacted(entry));
       }
@@ -96,15 +96,15 @@ final class EntryFilter {
   }
 
   /** The places of the entries that are shown in part. */
-  Set<Long> redactedPlaces() {
-    return places(Disclosure.REDACTED);
+  Set<Long> redactedSequences() {
+    return sequences(Disclosure.REDACTED);
   }
 
-  Set<Long> hiddenPlaces() {
-    return places(Disclosure.HIDDEN);
+  Set<Long> hiddenSequences() {
+    return sequences(Disclosure.HIDDEN);
   }
 
-  private Set<Long> places(Disclosure wanted) {
+  private Set<Long> sequences(Disclosure wanted) {
     return disclosed.entrySet().stream()
         .filter(row -> row.getValue() == wanted)
         .map(Map.Entry::getKey)
@@ -112,7 +112,7 @@ final class EntryFilter {
   }
 
   private Disclosure disclosure(List<JournalEntry> journal, int index) {
-    JournalEvent event = journal.get(index).what();
+    JournalEvent event = journal.get(index).event();
     String review = reviewOf(event);
     boolean reads = reader.reads(review);
     if (reader.isReviewer(review) && isAboutCosts(event)) {
@@ -154,7 +154,9 @@ final class EntryFilter {
     if (auditReader.readsWhole(entry)) {
       return Disclosure.WHOLE;
     }
-    return auditReader.knowsOf((AuditEvent) entry.what()) ? Disclosure.REDACTED : Disclosure.HIDDEN;
+    return auditReader.knowsOf((AuditEvent) entry.event())
+        ? Disclosure.REDACTED
+        : Disclosure.HIDDEN;
   }
 
   private Disclosure commission(CommissionEvent event, boolean reads) {
@@ -215,10 +217,10 @@ final class EntryFilter {
   private static Optional<String> referralOf(List<JournalEntry> journal, int index) {
     JournalEntry entry = journal.get(index);
     JournalEntry opening =
-        entry.what() instanceof FactsRecorded && index + 1 < journal.size()
+        entry.event() instanceof FactsRecorded && index + 1 < journal.size()
             ? journal.get(index + 1)
             : entry;
-    return opening.what() instanceof ReviewOpened opened
+    return opening.event() instanceof ReviewOpened opened
             && opening.metadata().equals(entry.metadata())
         ? Optional.of(opened.review())
         : Optional.empty();
@@ -227,10 +229,10 @@ final class EntryFilter {
   /** The family in a referral is stored after the opening of the review. */
   private boolean isInOwnReferral(List<JournalEntry> journal, int index) {
     int opening = index;
-    while (opening > 0 && journal.get(opening).what() instanceof FamilyEvent) {
+    while (opening > 0 && journal.get(opening).event() instanceof FamilyEvent) {
       opening--;
     }
-    return journal.get(opening).what() instanceof ReviewOpened opened
+    return journal.get(opening).event() instanceof ReviewOpened opened
         && journal.get(opening).metadata().equals(journal.get(index).metadata())
         && reader.referred(opened.review());
   }
@@ -364,7 +366,7 @@ final class EntryFilter {
   private JournalEntry redacted(JournalEntry entry) {
     Verdict bare = new Verdict(entry.effective(), List.of(), Map.of());
     return new JournalEntry(
-        entry.subject(), entry.place(), entry.metadata(), redacted(entry.what()), bare);
+        entry.subject(), entry.sequence(), entry.metadata(), redacted(entry.event()), bare);
   }
 
   private JournalEvent redacted(JournalEvent event) {

@@ -73,7 +73,7 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
 
   private List<JournalEntry> untilAnswered() {
     long last = reader.answeredAt().orElse(Long.MAX_VALUE);
-    return caseFile.journal().stream().filter(entry -> entry.place() <= last).toList();
+    return caseFile.journal().stream().filter(entry -> entry.sequence() <= last).toList();
   }
 
   private static FamilyMember corrected(FamilyMember then, FamilyMember now) {
@@ -113,13 +113,13 @@ record FamilyForAgency(CaseFile caseFile, CaseReader reader) {
   private Set<String> warned() {
     Map<String, Map<String, Value>> details = new HashMap<>();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, caseFile.journal())) {
-      memberOf(known.what())
+      memberOf(known.event())
           .filter(member -> known.isActive())
           .ifPresent(
               member ->
                   details
                       .computeIfAbsent(member, id -> new HashMap<>())
-                      .putAll(known.what().answers()));
+                      .putAll(known.event().answers()));
     }
     details
         .values()

@@ -35,7 +35,7 @@ record LegacyAgencyAccess(CaseFile caseFile) {
                         involvement ->
                             new Party(
                                 Parties.agency(involvement.getKey()),
-                                involvement.getValue().get(0).saysOf(involvement.getKey()),
+                                involvement.getValue().get(0).describe(involvement.getKey()),
                                 Optional.empty())))
         .orElse(Stream.empty());
   }

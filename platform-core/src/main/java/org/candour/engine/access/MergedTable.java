@@ -61,11 +61,11 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
     List<Line> lines = new ArrayList<>();
     int empty = 0;
     for (KnownEntry known : from) {
-      Value value = known.what().answers().getOrDefault(merge.question(), new Value.NotKnown());
+      Value value = known.event().answers().getOrDefault(merge.question(), new Value.NotKnown());
       if (value.open() instanceof Value.Rows rows) {
-        Optional<String> agency = PaperSource.agencyOf(known.what());
+        Optional<String> agency = PaperSource.agencyOf(known.event());
         rows.rows().forEach(row -> lines.add(line(merge, parts, agency, row)));
-      } else if (known.what().answers().containsKey(merge.question())) {
+      } else if (known.event().answers().containsKey(merge.question())) {
         empty++;
       }
     }
@@ -88,7 +88,7 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
         Optional.ofNullable(row.get(merge.by())).flatMap(MergedTable::when),
         parts.stream()
             .map(GroupSubfield::field)
-            .map(part -> words(part, row.get(part.id())))
+            .map(part -> displayText(part, row.get(part.id())))
             .toList());
   }
 
@@ -97,7 +97,7 @@ public record MergedTable(List<String> columns, int by, int empty, List<Line> li
     return value.moment().or(() -> value.knownDay().map(day -> new OnDate(day.first())));
   }
 
-  private static String words(Field part, @Nullable Value value) {
-    return value == null ? "" : part.words(value);
+  private static String displayText(Field part, @Nullable Value value) {
+    return value == null ? "" : part.displayText(value);
   }
 }

@@ -54,7 +54,7 @@ public final class OutstandingDeclarations {
         .filter(KnownEntry::isActive)
         .anyMatch(
             k ->
-                k.what() instanceof ConflictEnded conflictEnded
+                k.event() instanceof ConflictEnded conflictEnded
                     && conflictEnded.person().equals(person));
   }
 }

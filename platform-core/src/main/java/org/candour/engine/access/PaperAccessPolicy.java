@@ -59,11 +59,12 @@ public record PaperAccessPolicy(
         paper.seenBy().stream()
             .filter(
                 access ->
-                    access.who() instanceof Owner.EachInvolvedAgency
+                    access.owner() instanceof Owner.EachInvolvedAgency
                         ? representsInvolvedAgency(person, authority)
-                        : access.who().isHeldBy(person, authority.day(), seats))
+                        : access.owner().isHeldBy(person, authority.day(), seats))
             .filter(
-                access -> new ReviewRoles(caseFile, review).admits(access.who(), person, authority))
+                access ->
+                    new ReviewRoles(caseFile, review).admits(access.owner(), person, authority))
             .toList();
     if (paper.seenBy().isEmpty()
         || applicable.stream().anyMatch(access -> permits(access, person))) {
@@ -94,11 +95,11 @@ public record PaperAccessPolicy(
   private boolean doneBy(String step, PersonId person) {
     Set<String> agencies = caseFile.appointmentsAt(at).agenciesOf(person, LondonTime.dayOf(at));
     return entries()
-        .filter(known -> PaperSource.stepOf(known.what()).equals(Optional.of(step)))
+        .filter(known -> PaperSource.stepOf(known.event()).equals(Optional.of(step)))
         .anyMatch(
             known ->
                 known.entry().metadata().by().person().equals(person)
-                    || PaperSource.agencyOf(known.what()).map(agencies::contains).orElse(false));
+                    || PaperSource.agencyOf(known.event()).map(agencies::contains).orElse(false));
   }
 
   private Stream<KnownEntry> entries() {
@@ -107,14 +108,14 @@ public record PaperAccessPolicy(
 
   private static Reason notInAudience(Paper paper) {
     List<String> who =
-        paper.seenBy().stream().map(access -> access.who().said()).distinct().toList();
+        paper.seenBy().stream().map(access -> access.owner().displayText()).distinct().toList();
     return Reason.authority(
             "“"
                 + paper.name()
                 + "” can only be read by "
                 + Sentence.and(who)
                 + ". "
-                + paper.rule().says())
+                + paper.rule().text())
         .withRule(paper.rule())
         .withRemedy("Ask the business unit if you need to see it.");
   }
@@ -135,7 +136,7 @@ public record PaperAccessPolicy(
         "“"
             + paper.name()
             + "” can be read by "
-            + access.who().said()
+            + access.owner().displayText()
             + " "
             + Sentence.and(conditions)
             + ".");

@@ -26,14 +26,14 @@ public record PaperCompiler(
   static Stream<KnownEntry> entries(ReviewStatus review, List<JournalEntry> journal, Instant at) {
     return KnownEntry.upTo(at, journal).stream()
         .filter(KnownEntry::isActive)
-        .filter(known -> PaperSource.reviewOf(known.what()).equals(Optional.of(review.review())));
+        .filter(known -> PaperSource.reviewOf(known.event()).equals(Optional.of(review.review())));
   }
 
   private List<KnownEntry> entries() {
     return entries(review, journal, at)
         .filter(
             known ->
-                PaperSource.stepOf(known.what()).map(paper.drawnFrom()::contains).orElse(false))
+                PaperSource.stepOf(known.event()).map(paper.drawnFrom()::contains).orElse(false))
         .sorted(Comparator.comparing(known -> known.happened().start()))
         .toList();
   }
@@ -51,15 +51,15 @@ public record PaperCompiler(
   }
 
   private PaperSource sources(KnownEntry known) {
-    String step = PaperSource.stepOf(known.what()).orElseThrow();
+    String step = PaperSource.stepOf(known.event()).orElseThrow();
     return new PaperSource(
-        known.place(),
+        known.sequence(),
         step,
         review.type().step(step).map(Step::name).orElse(review.type().name()),
-        PaperSource.agencyOf(known.what()),
+        PaperSource.agencyOf(known.event()),
         known.happened(),
-        PaperSource.cameTo(known.what(), review.type().step(step)),
-        lines(step, known.what()));
+        PaperSource.outcome(known.event(), review.type().step(step)),
+        lines(step, known.event()));
   }
 
   /** A question shown in the merged table is not repeated under each entry. */
@@ -69,7 +69,7 @@ public record PaperCompiler(
 
   private List<PaperSource.Line> lines(String step, JournalEvent event) {
     Map<String, Value> answers = event.answers();
-    return Paper.asks(step, review.type()).stream()
+    return Paper.questions(step, review.type()).stream()
         .map(PathwayQuestion::field)
         .filter(field -> answers.containsKey(field.id()) && !isMerged(field.id()))
         .map(field -> line(field, answers.getOrDefault(field.id(), new Value.NotKnown())))
@@ -79,7 +79,7 @@ public record PaperCompiler(
   private static PaperSource.Line line(Field field, Value value) {
     return new PaperSource.Line(
         field.label(),
-        field.words(value),
+        field.displayText(value),
         field.kind() == FieldKind.CHRONOLOGY && value.open() instanceof Value.Rows rows
             ? Optional.of(MergedTable.of(field, rows))
             : Optional.empty());

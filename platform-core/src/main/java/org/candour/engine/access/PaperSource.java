@@ -18,19 +18,19 @@ import org.candour.domain.time.EventTime;
 /**
  * An entry that a paper is compiled from.
  *
- * @param place the entry's sequence number
+ * @param sequence the entry's sequence number
  * @param step the step id, or {@code referral} for the referral
  * @param agency the agency that gave it, if each involved agency owes one
- * @param cameTo the label of the chosen answer, option or outcome
+ * @param outcome the label of the chosen answer, option or outcome
  * @param lines its answers as text, in question order
  */
 public record PaperSource(
-    long place,
+    long sequence,
     String step,
     String stepName,
     Optional<String> agency,
     EventTime happened,
-    Optional<String> cameTo,
+    Optional<String> outcome,
     List<Line> lines) {
   public PaperSource {
     lines = List.copyOf(lines);
@@ -41,7 +41,7 @@ public record PaperSource(
    *
    * @param entries the rows of a chronology, for which the text gives only the count
    */
-  public record Line(String label, String words, Optional<MergedTable> entries) {}
+  public record Line(String label, String text, Optional<MergedTable> entries) {}
 
   static Optional<String> reviewOf(JournalEvent event) {
     if (event instanceof StepDone done) {
@@ -74,7 +74,7 @@ public record PaperSource(
   }
 
   /** Returns the step's label for the chosen answer, option or outcome. */
-  static Optional<String> cameTo(JournalEvent event, Optional<Step> step) {
+  static Optional<String> outcome(JournalEvent event, Optional<Step> step) {
     if (event instanceof StepDone done && step.orElse(null) instanceof Step.Obligation duty) {
       return done.answer()
           .flatMap(id -> duty.answers().stream().filter(o -> o.id().equals(id)).findFirst())

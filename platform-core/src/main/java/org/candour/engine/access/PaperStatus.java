@@ -47,7 +47,7 @@ public record PaperStatus(
         paper,
         paper.drawnFrom().stream().map(step -> Paper.sourceName(step, review.type())).toList(),
         paper.seenBy().stream()
-            .map(access -> access.words(step -> Paper.sourceName(step, review.type())))
+            .map(access -> access.displayText(step -> Paper.sourceName(step, review.type())))
             .toList(),
         paper
             .draftUntil()

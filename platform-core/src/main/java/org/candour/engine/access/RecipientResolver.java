@@ -171,8 +171,8 @@ public record RecipientResolver(CaseFile caseFile, Assessment whole, ReviewStatu
   private Stream<PersonId> referrers() {
     Authority authority = authority();
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
-        .filter(known -> known.isActive() && known.what() instanceof ReviewOpened)
-        .filter(known -> ((ReviewOpened) known.what()).review().equals(review.review()))
+        .filter(known -> known.isActive() && known.event() instanceof ReviewOpened)
+        .filter(known -> ((ReviewOpened) known.event()).review().equals(review.review()))
         .flatMap(
             known -> {
               PersonId person = known.entry().metadata().by().person();

@@ -57,9 +57,10 @@ public record ReportSigners(
 
   private Optional<Sitting> meeting() {
     return decisions()
-        .flatMap(step -> step.place().stream())
-        .flatMap(place -> caseFile.journal().stream().filter(entry -> entry.place() == place))
-        .flatMap(entry -> entry.what().basedOnSitting().stream())
+        .flatMap(step -> step.sequence().stream())
+        .flatMap(
+            sequence -> caseFile.journal().stream().filter(entry -> entry.sequence() == sequence))
+        .flatMap(entry -> entry.event().basedOnSitting().stream())
         .reduce((earlier, later) -> later);
   }
 

@@ -19,7 +19,7 @@ public final class ReturnReaders {
         framework.papers().values().stream()
             .filter(paper -> paper.review().equals(type.id()) && paper.drawnFrom().contains(step))
             .flatMap(paper -> paper.seenBy().stream())
-            .map(Paper.Access::who)
+            .map(Paper.Access::owner)
             .toList();
     Stream<Owner> scrutineers =
         framework.scrutinyPosts().stream()
@@ -32,7 +32,7 @@ public final class ReturnReaders {
                 owner ->
                     !(owner instanceof Owner.HolderOf holder
                         && framework.businessUnitPosts().contains(holder.post())))
-            .map(Owner::said);
+            .map(Owner::displayText);
     return Stream.concat(Stream.of("the partnership’s business unit"), others).distinct().toList();
   }
 

@@ -20,25 +20,25 @@ import org.candour.engine.documents.ReviewDocuments;
  */
 record SharedDocuments(CaseFile caseFile, Assessment assessment, CaseReader reader) {
 
-  Set<Long> places() {
-    Set<Long> places = new HashSet<>();
+  Set<Long> sequences() {
+    Set<Long> sequences = new HashSet<>();
     if (caseFile.journal().stream()
         .anyMatch(
             entry ->
-                entry.what() instanceof FileEvent.FileAttached file
+                entry.event() instanceof FileEvent.FileAttached file
                     && file.document().isPresent())) {
       for (ReviewStatus review : assessment.reviews()) {
         ReviewDocuments documents = ReviewDocuments.of(review, caseFile.journal());
         for (ReviewDocument document : ReviewDocument.of(review.type())) {
-          addLinked(documents, document, places);
-          addCirculated(documents, document, places);
+          addLinked(documents, document, sequences);
+          addCirculated(documents, document, sequences);
         }
       }
     }
-    return places;
+    return sequences;
   }
 
-  private void addLinked(ReviewDocuments documents, ReviewDocument document, Set<Long> places) {
+  private void addLinked(ReviewDocuments documents, ReviewDocument document, Set<Long> sequences) {
     ReviewStatus review = documents.review();
     boolean received =
         review.steps().stream()
@@ -52,26 +52,27 @@ record SharedDocuments(CaseFile caseFile, Assessment assessment, CaseReader read
         || document.rules().linkedFrom().stream()
             .anyMatch(
                 step -> reader.hasTask(new ReviewStepKey(documents.review().review(), step)))) {
-      documents.issued(document).ifPresent(version -> places.add(version.place()));
+      documents.issued(document).ifPresent(version -> sequences.add(version.sequence()));
     }
   }
 
-  private void addCirculated(ReviewDocuments documents, ReviewDocument document, Set<Long> places) {
+  private void addCirculated(
+      ReviewDocuments documents, ReviewDocument document, Set<Long> sequences) {
     DocumentRoles roles = DocumentRoles.of(caseFile, assessment, documents.review(), document);
     Comments comments = Comments.on(documents, document.id());
     boolean author = roles.isAuthor(reader.person());
     for (Comments.Round round : comments.rounds()) {
       if (author || roles.isAsked(reader.person(), round)) {
-        places.add(round.entry().place());
+        sequences.add(round.entry().sequence());
         documents
             .version(document.id(), Optional.empty(), round.event().version())
-            .ifPresent(version -> places.add(version.place()));
+            .ifPresent(version -> sequences.add(version.sequence()));
       }
     }
     for (Comments.Comment comment : comments.all()) {
       if (author || reader.wrote(comment.entry())) {
-        places.add(comment.entry().place());
-        comment.reply().ifPresent(reply -> places.add(reply.entry().place()));
+        sequences.add(comment.entry().sequence());
+        comment.reply().ifPresent(reply -> sequences.add(reply.entry().sequence()));
       }
     }
   }

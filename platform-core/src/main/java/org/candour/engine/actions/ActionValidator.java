@@ -57,7 +57,7 @@ public record ActionValidator(
       return;
     }
     if (isInScrutinyReport(event)) {
-      if (proposal.what().stream()
+      if (proposal.events().stream()
           .noneMatch(ScrutinyAuditEvent.ScrutinyReportSubmitted.class::isInstance)) {
         result.addViolation(
             Reason.authority("Only the scrutineer can add a recommendation to their report."));
@@ -232,7 +232,7 @@ public record ActionValidator(
     if (!actionAnswered.accepted()) {
       requireText(actionAnswered, ActionReported.TEXT, "Enter what still needs to be done.");
     } else if (action.state().waits()
-        && action.said().get(action.said().size() - 1).by().equals(proposal.by().person())) {
+        && action.updates().get(action.updates().size() - 1).by().equals(proposal.by().person())) {
       // A business unit may be one person, so this is flagged for the reader and not refused.
       result.note(Optional.empty(), "Signed off by the person who recorded the last update.");
     }
@@ -271,7 +271,7 @@ public record ActionValidator(
               .orElse("");
       result.addViolation(
           Reason.input("agency", "Select the agency responsible for the action." + nearest));
-    } else if (person.filter(who -> !authority.represents(who, agency)).isPresent()) {
+    } else if (person.filter(personId -> !authority.represents(personId, agency)).isPresent()) {
       result.addViolation(
           Reason.integrity(
                   "person",

@@ -29,7 +29,7 @@ public record ActionImpact(Optional<Value> measure, Optional<Booking> booking, L
   public record Booking(LocalDate on, Optional<Value> method) {}
 
   /** The result of a check. */
-  public record Check(long place, EventTime when, ImpactChecked.Result result, Value evidence) {}
+  public record Check(long sequence, EventTime when, ImpactChecked.Result result, Value evidence) {}
 
   static ActionImpact of(ActionAgreed agreed) {
     return new ActionImpact(
@@ -40,7 +40,7 @@ public record ActionImpact(Optional<Value> measure, Optional<Booking> booking, L
 
   /** Applies an entry about the action. Reopening the action cancels its booking. */
   ActionImpact after(KnownEntry known) {
-    JournalEvent event = known.what();
+    JournalEvent event = known.event();
     if (event instanceof ActionPlanEvent.MeasureSet) {
       return new ActionImpact(
           Optional.ofNullable(event.answers().get(ActionAgreed.MEASURE)), booking, checks);
@@ -53,7 +53,7 @@ public record ActionImpact(Optional<Value> measure, Optional<Booking> booking, L
       List<Check> all = new ArrayList<>(checks);
       all.add(
           new Check(
-              known.place(),
+              known.sequence(),
               known.happened(),
               checked.result(),
               event.answers().getOrDefault(ImpactChecked.EVIDENCE, new Value.NotKnown())));

@@ -30,11 +30,11 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
   /**
    * A recommendation.
    *
-   * @param place the sequence number of the entry that made it
+   * @param sequence the sequence number of the entry that made it
    */
   public record Recommendation(
       String recommendation,
-      long place,
+      long sequence,
       String review,
       Optional<String> step,
       Value text,
@@ -64,7 +64,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     Map<String, Recommendation> recommendations = new LinkedHashMap<>();
     Map<String, ActionStatus> actions = new LinkedHashMap<>();
     for (KnownEntry known : journal) {
-      JournalEvent event = known.what();
+      JournalEvent event = known.event();
       if (!(event instanceof ActionPlanEvent) || !known.isActive()) {
         continue;
       }
@@ -73,7 +73,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
             recommended.recommendation(),
             new Recommendation(
                 recommended.recommendation(),
-                known.place(),
+                known.sequence(),
                 recommended.review(),
                 recommended.step(),
                 recommended.answers().getOrDefault(Recommended.TEXT, new Value.NotKnown()),
@@ -85,7 +85,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
             (id, made) ->
                 new Recommendation(
                     id,
-                    made.place(),
+                    made.sequence(),
                     made.review(),
                     made.step(),
                     made.text(),
@@ -93,7 +93,8 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
                     Optional.of(answered)));
       } else if (event instanceof ActionAgreed actionAgreed) {
         actions.put(
-            actionAgreed.action(), ActionStatus.of(known.place(), known.happened(), actionAgreed));
+            actionAgreed.action(),
+            ActionStatus.of(known.sequence(), known.happened(), actionAgreed));
       } else if (event instanceof ActionEvent update) {
         actions.computeIfPresent(
             update.action(),
@@ -116,7 +117,7 @@ public record ActionPlan(List<Recommendation> recommendations, List<ActionStatus
     }
     return before.withUpdate(
         new Update(
-            known.place(),
+            known.sequence(),
             known.happened(),
             known.entry().metadata().by().person(),
             event instanceof ActionReported actionReported

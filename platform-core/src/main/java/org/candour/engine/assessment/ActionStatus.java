@@ -17,31 +17,31 @@ import org.candour.domain.time.EventTime;
 /**
  * The current status of an action.
  *
- * @param place the sequence number of the entry that agreed it
- * @param what the description of the action
+ * @param sequence the sequence number of the entry that agreed it
+ * @param description the description of the action
  * @param agreed when it was agreed
- * @param said the progress reports and responses since then, in order
+ * @param updates the progress reports and responses since then, in order
  * @param type the type chosen for it; empty for the default
  * @param acceptedAt the sequence number of its present owner's acceptance or first report
  */
 public record ActionStatus(
     String action,
-    long place,
+    long sequence,
     String review,
     Optional<String> step,
     Optional<String> recommendation,
     String agency,
     Optional<PersonId> person,
     LocalDate by,
-    Value what,
+    Value description,
     EventTime agreed,
     State state,
-    List<Update> said,
+    List<Update> updates,
     ActionImpact impact,
     Optional<String> type,
     Optional<Long> acceptedAt) {
   public ActionStatus {
-    said = List.copyOf(said);
+    updates = List.copyOf(updates);
   }
 
   /** The progress of an action. */
@@ -55,15 +55,15 @@ public record ActionStatus(
     ACCEPTED("Completed"),
     GIVEN_UP("Closed, not completed");
 
-    private final String words;
+    private final String displayText;
 
-    State(String words) {
-      this.words = words;
+    State(String text) {
+      this.displayText = text;
     }
 
     /** Returns the display label. */
-    public String words() {
-      return words;
+    public String displayText() {
+      return displayText;
     }
 
     /** Returns whether the owner still has work to do. */
@@ -82,12 +82,13 @@ public record ActionStatus(
    *
    * @param came the resulting state of the action
    */
-  public record Update(long place, EventTime when, PersonId by, State came, Optional<Value> text) {}
+  public record Update(
+      long sequence, EventTime when, PersonId by, State came, Optional<Value> text) {}
 
-  static ActionStatus of(long place, EventTime agreed, ActionAgreed actionAgreed) {
+  static ActionStatus of(long sequence, EventTime agreed, ActionAgreed actionAgreed) {
     return new ActionStatus(
         actionAgreed.action(),
-        place,
+        sequence,
         actionAgreed.review(),
         actionAgreed.step(),
         actionAgreed.recommendation(),
@@ -112,17 +113,17 @@ public record ActionStatus(
         ? this
         : new ActionStatus(
             action,
-            place,
+            sequence,
             review,
             step,
             Optional.empty(),
             agency,
             person,
             by,
-            what,
+            description,
             agreed,
             state,
-            said,
+            updates,
             impact,
             type,
             acceptedAt);
@@ -131,57 +132,57 @@ public record ActionStatus(
   ActionStatus changed(ActionChanged actionChanged) {
     return new ActionStatus(
         action,
-        place,
+        sequence,
         review,
         step,
         recommendation,
         actionChanged.agency(),
         actionChanged.person(),
         actionChanged.by(),
-        what,
+        description,
         agreed,
         state,
-        said,
+        updates,
         impact,
         type,
         acceptedAt.filter(earlier -> agency.equals(actionChanged.agency())));
   }
 
   ActionStatus withUpdate(Update update, boolean fromOwner) {
-    List<Update> more = new java.util.ArrayList<>(said);
+    List<Update> more = new java.util.ArrayList<>(updates);
     more.add(update);
     return new ActionStatus(
         action,
-        place,
+        sequence,
         review,
         step,
         recommendation,
         agency,
         person,
         by,
-        what,
+        description,
         agreed,
         update.came(),
         more,
         impact,
         type,
-        fromOwner ? acceptedAt.or(() -> Optional.of(update.place())) : acceptedAt);
+        fromOwner ? acceptedAt.or(() -> Optional.of(update.sequence())) : acceptedAt);
   }
 
   ActionStatus withImpact(ActionImpact changed) {
     return new ActionStatus(
         action,
-        place,
+        sequence,
         review,
         step,
         recommendation,
         agency,
         person,
         by,
-        what,
+        description,
         agreed,
         state,
-        said,
+        updates,
         changed,
         type,
         acceptedAt);
@@ -193,7 +194,7 @@ public record ActionStatus(
         .filter(
             check ->
                 state == State.ACCEPTED
-                    && said.stream().allMatch(update -> update.place() < check.place()))
+                    && updates.stream().allMatch(update -> update.sequence() < check.sequence()))
         .reduce((earlier, later) -> later);
   }
 
@@ -228,12 +229,14 @@ public record ActionStatus(
   public Optional<Update> outcome() {
     return state.isOpen()
         ? Optional.empty()
-        : said.stream().filter(update -> update.came().waits()).reduce((first, second) -> second);
+        : updates.stream()
+            .filter(update -> update.came().waits())
+            .reduce((first, second) -> second);
   }
 
   /** Returns the latest update that has text. */
   public Optional<Update> progress() {
-    return said.stream()
+    return updates.stream()
         .filter(update -> update.text().isPresent())
         .reduce((first, second) -> second);
   }

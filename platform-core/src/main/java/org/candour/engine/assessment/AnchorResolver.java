@@ -41,17 +41,17 @@ record AnchorResolver(
           .facts()
           .of(fact.fact())
           .moment()
-          .map(when -> new Anchored(when, index.placeOf(fact.fact())));
+          .map(when -> new Anchored(when, index.sequenceOf(fact.fact())));
     }
     if (anchor instanceof DeadlineAnchor.AnsweredDate answered) {
       return answered(answered.question());
     }
     if (anchor instanceof StepMet step) {
       StepStatus status = steps.apply(step.step());
-      return status.since().map(when -> new Anchored(when, status.place().orElse(0L)));
+      return status.since().map(when -> new Anchored(when, status.sequence().orElse(0L)));
     }
     return anchor instanceof DeadlineAnchor.Referral
-        ? Optional.of(new Anchored(review.opening().happened(), review.opening().place()))
+        ? Optional.of(new Anchored(review.opening().happened(), review.opening().sequence()))
         : planned(anchor);
   }
 
@@ -63,15 +63,15 @@ record AnchorResolver(
         .filter(KnownEntry::isActive)
         .filter(
             known ->
-                known.place() == review.opening().place()
-                    || ReviewStepKey.from(known.what())
+                known.sequence() == review.opening().sequence()
+                    || ReviewStepKey.from(known.event())
                         .filter(key -> key.review().equals(review.id()))
                         .isPresent())
         .flatMap(
             known ->
-                Stream.ofNullable(known.what().answers().get(question))
+                Stream.ofNullable(known.event().answers().get(question))
                     .flatMap(value -> value.moment().stream())
-                    .map(when -> new Anchored(when, known.place())))
+                    .map(when -> new Anchored(when, known.sequence())))
         .reduce((earlier, later) -> later);
   }
 
@@ -87,7 +87,7 @@ record AnchorResolver(
 
   private Optional<Anchored> planned(DeadlineAnchor anchor) {
     if (anchor instanceof StepPlanned step) {
-      return review.planned(step.step()).map(plan -> new Anchored(plan.on(), plan.place()));
+      return review.planned(step.step()).map(plan -> new Anchored(plan.on(), plan.sequence()));
     }
     return anchor instanceof NextMeeting next
         ? apply(next.after()).flatMap(after -> meeting(next, after.when()))
@@ -110,7 +110,7 @@ record AnchorResolver(
     List<ReviewJournalIndex> on = review.isOfCase() ? index.reviews() : List.of(review);
     return on.stream()
         .flatMap(reviewJournalIndex -> reviewJournalIndex.meetingsOf(body).stream())
-        .map(plan -> new Anchored(plan.on(), plan.place()))
+        .map(plan -> new Anchored(plan.on(), plan.sequence()))
         .filter(meeting -> !meeting.when().last().isBefore(after.start()))
         .min(SOONEST);
   }

@@ -34,7 +34,7 @@ public record AskedAgencies(ReviewJournalIndex review, Register register) {
   private Set<String> answered(StepGuard.After how) {
     Set<String> agencies = new HashSet<>();
     for (KnownEntry known : review.of(how.step())) {
-      if (known.what() instanceof StepDone stepDone && stepDone.agency().isPresent()) {
+      if (known.event() instanceof StepDone stepDone && stepDone.agency().isPresent()) {
         boolean so =
             how.outcomes().isEmpty()
                 || stepDone.answer().filter(how.outcomes()::contains).isPresent();

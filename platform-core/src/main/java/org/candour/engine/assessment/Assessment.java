@@ -224,8 +224,8 @@ public record Assessment(
    * @param referral whether it is a referral that started no review, which keeps the case open
    * @param rule the rule that was breached
    */
-  public record WorkListItem(long place, Instant since, boolean referral, Optional<Rule> rule) {}
+  public record WorkListItem(long sequence, Instant since, boolean referral, Optional<Rule> rule) {}
 
   /** A finding that needs reconsidering, with the sequence number of its entry. */
-  public record Attention(long place, Reason reason) {}
+  public record Attention(long sequence, Reason reason) {}
 }

@@ -26,7 +26,7 @@ public final class CaseJournalIndex {
   private final List<KnownEntry> all;
   private final Map<String, Value> facts = new HashMap<>();
   private final Facts asFacts;
-  private final Map<String, Long> factPlaces = new HashMap<>();
+  private final Map<String, Long> factSequences = new HashMap<>();
   private final Map<String, ReviewJournalIndex> reviews = new LinkedHashMap<>();
   private Optional<String> reference = Optional.empty();
   private Optional<ReviewJournalIndex> itself = Optional.empty();
@@ -41,7 +41,7 @@ public final class CaseJournalIndex {
   }
 
   private void read(KnownEntry known, FrameworkHistory frameworks) {
-    JournalEvent event = known.what();
+    JournalEvent event = known.event();
     frameworks
         .version(known.entry().metadata().framework())
         .ifPresent(f -> addFacts(FactsAnswered.in(event, f), known));
@@ -80,7 +80,7 @@ public final class CaseJournalIndex {
   /** Records the facts answered by an entry, as interpreted by the version that validated it. */
   private void addFacts(Map<String, Value> newFacts, KnownEntry known) {
     facts.putAll(newFacts);
-    newFacts.keySet().forEach(fact -> factPlaces.put(fact, known.place()));
+    newFacts.keySet().forEach(fact -> factSequences.put(fact, known.sequence()));
   }
 
   public Facts facts() {
@@ -88,8 +88,8 @@ public final class CaseJournalIndex {
   }
 
   /** Returns the sequence number of the entry that last set this fact, or 0 if none did. */
-  long placeOf(String fact) {
-    return factPlaces.getOrDefault(fact, 0L);
+  long sequenceOf(String fact) {
+    return factSequences.getOrDefault(fact, 0L);
   }
 
   public Optional<String> reference() {

@@ -25,7 +25,7 @@ public record DecisionOptions(Facts facts) {
             option.id(),
             option.label(),
             List.of(),
-            reason.map(r -> r.says() + " If you choose it, the decision will be flagged."))
+            reason.map(r -> r.message() + " If you choose it, the decision will be flagged."))
         : new Offer.Choice(option.id(), option.label(), reason.stream().toList(), Optional.empty());
   }
 
@@ -50,7 +50,7 @@ public record DecisionOptions(Facts facts) {
   private static Reason unavailableReason(
       Step.Decision decision, DecisionOption option, Finding finding) {
     boolean no = finding.answer() == Answer.NO;
-    String says =
+    String message =
         "“"
             + option.label()
             + (onlyWarns(decision, option) ? "” goes against the policy" : "” cannot be chosen")
@@ -58,7 +58,7 @@ public record DecisionOptions(Facts facts) {
             + (no ? ", because " : " while ")
             + finding.why()
             + ".";
-    return Reason.of(option.rule().orElse(decision.rule()), "option", says)
+    return Reason.of(option.rule().orElse(decision.rule()), "option", message)
         .withRemedy(
             no ? "Select a different option." : "Add this information to the case details.");
   }

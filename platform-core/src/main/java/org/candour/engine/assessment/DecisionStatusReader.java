@@ -29,8 +29,8 @@ record DecisionStatusReader(
   Optional<StepStatus> recorded(Step.Decision step) {
     Optional<KnownEntry> made = latestDecision(step.id());
     Optional<KnownEntry> raised = review.last(step.id(), DisagreementRaised.class);
-    long place = made.map(KnownEntry::place).orElse(0L);
-    if (raised.isPresent() && raised.get().place() > place) {
+    long sequence = made.map(KnownEntry::sequence).orElse(0L);
+    if (raised.isPresent() && raised.get().sequence() > sequence) {
       return Optional.of(StepStatus.escalated(step, escalationPosition(step, raised.get())));
     }
     return made.map(known -> returnedOrMet(step, known));
@@ -45,34 +45,34 @@ record DecisionStatusReader(
       Step.Decision step, KnownEntry raised, long before) {
     KnownEntry at =
         review.of(step.id()).stream()
-            .filter(k -> k.what() instanceof DisagreementEscalated)
-            .filter(k -> k.place() > raised.place() && k.place() < before)
+            .filter(k -> k.event() instanceof DisagreementEscalated)
+            .filter(k -> k.sequence() > raised.sequence() && k.sequence() < before)
             .reduce((a, b) -> b)
             .orElse(raised);
     int rung =
-        at.what() instanceof DisagreementEscalated disagreementEscalated
+        at.event() instanceof DisagreementEscalated disagreementEscalated
             ? disagreementEscalated.rung()
             : 1;
     return step.escalationPath()
         .map(escalationPaths::get)
-        .map(path -> new EscalationPosition(path, rung, at.happened(), at.place()));
+        .map(path -> new EscalationPosition(path, rung, at.happened(), at.sequence()));
   }
 
   /** Returns the level that settled it, if the current decision is a settlement. */
   private Optional<EscalationPosition> settledOn(Step.Decision step, KnownEntry made) {
-    return made.what() instanceof DisagreementSettled
+    return made.event() instanceof DisagreementSettled
         ? review.of(step.id()).stream()
-            .filter(k -> k.what() instanceof DisagreementRaised && k.place() < made.place())
+            .filter(k -> k.event() instanceof DisagreementRaised && k.sequence() < made.sequence())
             .reduce((a, b) -> b)
-            .flatMap(raised -> escalationPosition(step, raised, made.place()))
+            .flatMap(raised -> escalationPosition(step, raised, made.sequence()))
         : Optional.empty();
   }
 
   private StepStatus returnedOrMet(Step.Decision step, KnownEntry made) {
     String option =
-        made.what() instanceof DecisionMade decisionMade
+        made.event() instanceof DecisionMade decisionMade
             ? decisionMade.option()
-            : ((DisagreementSettled) made.what()).option();
+            : ((DisagreementSettled) made.event()).option();
     String label = step.option(option).map(DecisionOption::label).orElse(option);
     StepStatus met =
         StepStatus.met(step, made, option, label).withEscalation(settledOn(step, made));
@@ -81,7 +81,7 @@ record DecisionStatusReader(
             .filter(
                 s ->
                     s instanceof Step.Endorsement endorsement && endorsement.of().equals(step.id()))
-            .flatMap(s -> answered((Step.Endorsement) s, made.place()).stream())
+            .flatMap(s -> answered((Step.Endorsement) s, made.sequence()).stream())
             .toList();
     return answers.stream().anyMatch(answer -> answer.state() == State.RETURNED)
         ? met.withState(State.RETURNED)
@@ -111,7 +111,7 @@ record DecisionStatusReader(
   private Optional<KnownEntry> answerAfter(Step.Endorsement endorsement, long decided) {
     return review
         .last(endorsement.id(), EndorsementGiven.class)
-        .filter(k -> k.place() > countsSince(endorsement, decided));
+        .filter(k -> k.sequence() > countsSince(endorsement, decided));
   }
 
   /**
@@ -122,9 +122,9 @@ record DecisionStatusReader(
   private long countsSince(Step.Endorsement endorsement, long decided) {
     long since = decided;
     for (KnownEntry earlier : decisions(endorsement.of())) {
-      if (earlier.place() < since && survivesSendBack(endorsement, earlier.place(), since)) {
-        since = earlier.place();
-      } else if (earlier.place() < since) {
+      if (earlier.sequence() < since && survivesSendBack(endorsement, earlier.sequence(), since)) {
+        since = earlier.sequence();
+      } else if (earlier.sequence() < since) {
         break;
       }
     }
@@ -158,15 +158,15 @@ record DecisionStatusReader(
 
   private Stream<StepStatus> returns(Step.Endorsement step, long from, long until) {
     return review.of(step.id()).stream()
-        .filter(k -> k.place() > from && k.place() < until)
-        .filter(k -> k.what() instanceof EndorsementGiven)
+        .filter(k -> k.sequence() > from && k.sequence() < until)
+        .filter(k -> k.event() instanceof EndorsementGiven)
         .filter(k -> sendsBack(step, Optional.of(given(k))))
         .map(k -> StepStatus.met(step, k, given(k), label(step, given(k))));
   }
 
   /** Returns the status of an endorsement if the current decision has been answered. */
   Optional<StepStatus> recorded(Step.Endorsement step) {
-    return latestDecision(step.of()).flatMap(decided -> answered(step, decided.place()));
+    return latestDecision(step.of()).flatMap(decided -> answered(step, decided.sequence()));
   }
 
   /** Uses the explicit answer, or else the deemed answer. */
@@ -188,7 +188,7 @@ record DecisionStatusReader(
   }
 
   private static String given(KnownEntry answer) {
-    return ((EndorsementGiven) answer.what()).outcome();
+    return ((EndorsementGiven) answer.event()).outcome();
   }
 
   private static String label(Step.Endorsement step, String outcome) {
@@ -206,7 +206,7 @@ record DecisionStatusReader(
   int sentBack(Step.Endorsement step) {
     return (int)
         review.of(step.id()).stream()
-            .filter(k -> k.what() instanceof EndorsementGiven)
+            .filter(k -> k.event() instanceof EndorsementGiven)
             .filter(k -> sendsBack(step, Optional.of(given(k))))
             .count();
   }
@@ -218,8 +218,8 @@ record DecisionStatusReader(
   /** Returns every decision on a step, latest first. */
   private List<KnownEntry> decisions(String step) {
     return review.of(step).stream()
-        .filter(k -> k.what() instanceof DecisionMade || k.what() instanceof DisagreementSettled)
-        .sorted(Comparator.comparing(KnownEntry::place).reversed())
+        .filter(k -> k.event() instanceof DecisionMade || k.event() instanceof DisagreementSettled)
+        .sorted(Comparator.comparing(KnownEntry::sequence).reversed())
         .toList();
   }
 }

@@ -27,7 +27,7 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
   public StepReader read(ReviewJournalIndex review, Reading reading) {
     Map<String, DeemedAnswer> known = surviving(review, reading);
     StepReader steps = reading.of(review, about, Map.copyOf(known));
-    for (int most = type.steps().size(); most > 0 && findMore(steps, known); most--) {
+    for (int maximum = type.steps().size(); maximum > 0 && findMore(steps, known); maximum--) {
       steps = reading.of(review, about, Map.copyOf(known));
     }
     return steps;
@@ -51,7 +51,7 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
     }
     StepReader then =
         new DeemedAnswerResolver(type, sentBack.get().happened().start())
-            .read(review.before(sentBack.get().place()), reading);
+            .read(review.before(sentBack.get().sequence()), reading);
     endorsements()
         .forEach(
             step ->
@@ -69,11 +69,11 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
                     .filter(
                         known ->
                             step instanceof Step.Endorsement endorsement
-                                && ReviewJournalIndex.outcomeOf(known.what())
+                                && ReviewJournalIndex.outcomeOf(known.event())
                                     .flatMap(endorsement::outcome)
                                     .filter(EndorsementOutcome::keepsOtherSteps)
                                     .isPresent()))
-        .max(Comparator.comparing(KnownEntry::place));
+        .max(Comparator.comparing(KnownEntry::sequence));
   }
 
   private boolean findMore(StepReader steps, Map<String, DeemedAnswer> known) {
@@ -110,7 +110,7 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
         .min(StepDeadline.SOONEST)
         .filter(due -> due.dueBefore().orElseThrow().isAfter(decided))
         .filter(due -> !about.isBefore(due.dueBefore().orElseThrow()))
-        .map(due -> deemedAnswer(endorsement, outcome, decision.place().orElse(0L), due));
+        .map(due -> deemedAnswer(endorsement, outcome, decision.sequence().orElse(0L), due));
   }
 
   private static DeemedAnswer deemedAnswer(
@@ -134,6 +134,6 @@ public record DeemedAnswerResolver(ReviewType type, Instant about) {
                 + "” had no response by the deadline, so the policy treats the response as: "
                 + outcome.label()
                 + ". The deadline was "
-                + due.says()));
+                + due.message()));
   }
 }

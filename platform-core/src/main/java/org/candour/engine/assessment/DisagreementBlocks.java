@@ -96,7 +96,7 @@ public final class DisagreementBlocks {
   private Reason reason(ActiveBlock bar, String field, String what) {
     boolean open = bar.on().state() == State.WITH_LADDER;
     String on = "“" + bar.on().step().name() + "”";
-    String says =
+    String message =
         open
             ? what + " cannot go ahead: there is an open disagreement on " + on + "."
             : what
@@ -107,7 +107,7 @@ public final class DisagreementBlocks {
                 + ".";
     String who =
         bar.block().openedBy().stream().map(Owner::name).collect(Collectors.joining(" or "));
-    return Reason.of(bar.block().rule(), field, says)
+    return Reason.of(bar.block().rule(), field, message)
         .withRemedy(
             (who.isEmpty()
                     ? "Settle the disagreement first."

@@ -27,7 +27,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
         .last(step.id(), StepDone.class)
         .map(
             done -> {
-              Optional<String> answer = ((StepDone) done.what()).answer();
+              Optional<String> answer = ((StepDone) done.event()).answer();
               return StepStatus.met(step, done, answer.orElse("done"), label(step, answer));
             })
         .or(() -> byReferral(step))
@@ -86,7 +86,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
   private Map<String, String> answers(Step.Obligation step) {
     Map<String, String> answers = new HashMap<>();
     for (KnownEntry known : review.of(step.id())) {
-      if (known.what() instanceof StepDone stepDone) {
+      if (known.event() instanceof StepDone stepDone) {
         stepDone.agency().ifPresent(agency -> answers.put(agency, label(step, stepDone.answer())));
       }
     }
@@ -99,7 +99,7 @@ record DutyStatusReader(ReviewJournalIndex review, Register register, Facts fact
         review.of(step.id()).stream()
             .filter(
                 k ->
-                    k.what() instanceof StepDone stepDone
+                    k.event() instanceof StepDone stepDone
                         && stepDone.agency().filter(asked::contains).isPresent())
             .toList();
     return answers.stream().max(Comparator.comparing(k -> k.happened().start())).orElseThrow();

@@ -27,8 +27,8 @@ record EscalationDeadlines(
 
   private StepDeadline due(Step step, EscalationPosition position, DeadlineCalculation time) {
     Owner owner = position.settles(facts).orElseThrow();
-    String says =
-        time.words()
+    String message =
+        time.displayText()
             + ". Counted from the date the disagreement was escalated to "
             + owner.name()
             + ".";
@@ -44,8 +44,8 @@ record EscalationDeadlines(
         Optional.of(time),
         Optional.empty(),
         Optional.of(time.tooLateFrom()),
-        says,
-        position.place(),
+        message,
+        position.sequence(),
         Optional.empty(),
         Optional.empty());
   }

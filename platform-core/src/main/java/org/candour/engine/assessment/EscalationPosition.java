@@ -15,9 +15,9 @@ import org.candour.domain.time.WorkingCalendar;
  * @param from the level it was escalated to; it rests with the first level from there that applies
  *     to the case
  * @param since when it reached that level
- * @param place the sequence number of the entry that took it there
+ * @param sequence the sequence number of the entry that took it there
  */
-public record EscalationPosition(EscalationPath path, int from, EventTime since, long place) {
+public record EscalationPosition(EscalationPath path, int from, EventTime since, long sequence) {
 
   /** Returns the level it currently rests with. */
   public Optional<EscalationPath.ReachedLevel> with(Facts facts) {

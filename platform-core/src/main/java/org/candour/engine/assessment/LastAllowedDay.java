@@ -58,10 +58,11 @@ record LastAllowedDay(List<BlackoutDays> barred) {
             closes.provisional(),
             closes.assumed(),
             closes.calendar());
-    String says =
+    String message =
         earlier.date()
             + ": the last day on which it is allowed. Original deadline: "
-            + limit.says();
-    return new CalculatedLimit(limit.opens(), Optional.of(earlier), says, limit.anchorPlace());
+            + limit.message();
+    return new CalculatedLimit(
+        limit.opens(), Optional.of(earlier), message, limit.anchorSequence());
   }
 }

@@ -36,14 +36,14 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
     LocalDate last = LondonTime.dayOf(tooLateFrom.minus(1, ChronoUnit.MICROS));
     long hours = Duration.between(tooLateFrom, when.start()).toHours();
     if (unit.filter(Limit::endsAtExactTime).isPresent() && !when.dayOnly() && hours < MOST_HOURS) {
-      return Optional.of(words(hours, "hour"));
+      return Optional.of(displayText(hours, "hour"));
     }
     return Optional.of(
         unit.filter(Lateness::countsWorkingDays).isPresent()
-            ? words(
+            ? displayText(
                 workingDaysBetween(last, when.day(), calendarFor(unit.get(), calendar)),
                 "working day")
-            : words(ChronoUnit.DAYS.between(last, when.day()), "day"));
+            : displayText(ChronoUnit.DAYS.between(last, when.day()), "day"));
   }
 
   /** Returns the unit that a limit shape counts in, if it has a single one. */
@@ -107,7 +107,8 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
             || left > all
             || today.isAfter(due)
         ? Optional.empty()
-        : Optional.of("Day " + (all - left) + " of " + words(all, working ? "working day" : "day"));
+        : Optional.of(
+            "Day " + (all - left) + " of " + displayText(all, working ? "working day" : "day"));
   }
 
   private static long between(
@@ -124,7 +125,7 @@ public record Lateness(Optional<Limit> unit, Instant tooLateFrom, WorkingCalenda
         : 0;
   }
 
-  private static String words(long count, String unit) {
+  private static String displayText(long count, String unit) {
     return count == 0 ? "less than 1 " + unit : count + " " + unit + (count == 1 ? "" : "s");
   }
 }

@@ -24,7 +24,7 @@ import org.candour.engine.assessment.StepStatus.State;
 record LeadTime(ReviewType type, Function<String, StepStatus> steps, WorkingCalendar calendar) {
 
   /** The earliest date of a step, derived from another step's limit. */
-  record EarliestDate(TimeLimit limit, DeadlineCalculation opens, String says, long place) {}
+  record EarliestDate(TimeLimit limit, DeadlineCalculation opens, String message, long sequence) {}
 
   /**
    * Returns the earliest-date constraints on a step. Steps that are not required in this case
@@ -80,6 +80,6 @@ record LeadTime(ReviewType type, Function<String, StepStatus> steps, WorkingCale
             ? ". Counted from: “" + first.name() + "”."
             : ". Counted from today, because “" + first.name() + "” has not been recorded.";
     return new EarliestDate(
-        limit, opens, "Not before " + opens.words() + counted, status.place().orElse(0L));
+        limit, opens, "Not before " + opens.displayText() + counted, status.sequence().orElse(0L));
   }
 }

@@ -27,7 +27,7 @@ public record MatterAnswers(List<KnownEntry> entries) {
   public MatterAnswers(List<JournalEntry> journal, Instant knownAt) {
     this(
         KnownEntry.upTo(knownAt, journal).stream()
-            .filter(known -> known.isActive() && isForm(known.what()))
+            .filter(known -> known.isActive() && isForm(known.event()))
             .sorted(Comparator.comparing(known -> known.happened().day()))
             .toList());
   }
@@ -44,19 +44,19 @@ public record MatterAnswers(List<KnownEntry> entries) {
   /** Returns the latest answer to a question. */
   public Optional<Value> latest(String question) {
     return entries.stream()
-        .flatMap(known -> Stream.ofNullable(known.what().answers().get(question)))
+        .flatMap(known -> Stream.ofNullable(known.event().answers().get(question)))
         .map(Value::open)
         .reduce((earlier, later) -> later);
   }
 
   /** Returns the title, unless it is erased or the entries omit it. */
   public Optional<String> title() {
-    return latest(MatterType.TITLE).filter(Value.Text.class::isInstance).map(Value::words);
+    return latest(MatterType.TITLE).filter(Value.Text.class::isInstance).map(Value::displayText);
   }
 
   /** Returns the id of the body whose meeting actions the matter holds. */
   public Optional<String> group() {
-    return latest(MatterType.GROUP).filter(Value.Choice.class::isInstance).map(Value::words);
+    return latest(MatterType.GROUP).filter(Value.Choice.class::isInstance).map(Value::displayText);
   }
 
   /**
@@ -69,7 +69,7 @@ public record MatterAnswers(List<KnownEntry> entries) {
             .toList();
     List<Score> scores = new ArrayList<>();
     for (KnownEntry known : entries) {
-      Map<String, Value> answers = known.what().answers();
+      Map<String, Value> answers = known.event().answers();
       factors.stream()
           .mapToInt(field -> rank(field, answers.getOrDefault(field.id(), new Value.NotKnown())))
           .reduce((a, b) -> a * b)

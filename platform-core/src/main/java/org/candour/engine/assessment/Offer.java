@@ -19,11 +19,11 @@ public record Offer(
     String label,
     List<Reason> refused,
     List<Choice> options,
-    List<PathwayQuestion> asks) {
+    List<PathwayQuestion> questions) {
   public Offer {
     refused = List.copyOf(refused);
     options = List.copyOf(options);
-    asks = List.copyOf(asks);
+    questions = List.copyOf(questions);
   }
 
   /** The kinds of action on a review. */
@@ -62,7 +62,7 @@ public record Offer(
             label,
             refused,
             options.stream().map(o -> o.refusing(besides(more.apply(o)))).toList(),
-            asks)
+            questions)
         : this;
   }
 
@@ -70,7 +70,7 @@ public record Offer(
     return more.stream().filter(reason -> !refused.contains(reason)).toList();
   }
 
-  public Offer withoutAsks() {
+  public Offer withoutQuestions() {
     return new Offer(act, step, label, refused, options, List.of());
   }
 

@@ -8,20 +8,20 @@ import org.candour.domain.time.EventTime;
 /**
  * Marks a case as opened by mistake. It stays in the audit trail, but nothing is owed in it.
  *
- * @param place the sequence number of the entry; withdrawing that entry reverses it
+ * @param sequence the sequence number of the entry; withdrawing that entry reverses it
  * @param instead the reference of the correct case, if this one is a duplicate
  */
-public record OpenedByMistake(long place, EventTime when, Optional<String> instead) {
+public record OpenedByMistake(long sequence, EventTime when, Optional<String> instead) {
 
   /** Reads the marker from the journal. Empty if there is none or it was withdrawn. */
   public static Optional<OpenedByMistake> in(CaseJournalIndex index) {
     return index.all().stream()
-        .filter(known -> known.isActive() && known.what() instanceof CaseSetAside)
+        .filter(known -> known.isActive() && known.event() instanceof CaseSetAside)
         .reduce((first, second) -> second)
         .map(
             known ->
                 new OpenedByMistake(
-                    known.place(), known.happened(), ((CaseSetAside) known.what()).instead()));
+                    known.sequence(), known.happened(), ((CaseSetAside) known.event()).instead()));
   }
 
   /** Builds the refusal for acting in the case. */
@@ -29,7 +29,7 @@ public record OpenedByMistake(long place, EventTime when, Optional<String> inste
     return Reason.integrity(
             "what",
             "This case was closed on "
-                + when.words()
+                + when.displayText()
                 + ", because it was opened by mistake."
                 + instead.map(other -> " The correct case is " + other + ".").orElse(""))
         .withRemedy(
@@ -38,7 +38,7 @@ public record OpenedByMistake(long place, EventTime when, Optional<String> inste
                 .orElse(
                     "If the case should not have been closed, ask the business unit to"
                         + " withdraw entry "
-                        + place
+                        + sequence
                         + "."));
   }
 }

@@ -40,11 +40,14 @@ record RecurringDeadlines(
     rounds
         .missed()
         .forEach(
-            on -> all.add(at(due, on, StepDeadline.State.MISSED, "Missed: " + on.words() + ". ")));
+            on ->
+                all.add(
+                    at(due, on, StepDeadline.State.MISSED, "Missed: " + on.displayText() + ". ")));
     if (status.state() != State.MET) {
       DeadlineCalculation soonest = rounds.soonest();
-      String says = (rounds.due().isPresent() ? "" : "Up to date. Next due: ") + soonest.words();
-      all.add(at(due, soonest, state(due, soonest), says + ". "));
+      String message =
+          (rounds.due().isPresent() ? "" : "Up to date. Next due: ") + soonest.displayText();
+      all.add(at(due, soonest, state(due, soonest), message + ". "));
     }
     return all;
   }
@@ -63,7 +66,7 @@ record RecurringDeadlines(
   }
 
   private static StepDeadline at(
-      StepDeadline due, DeadlineCalculation on, StepDeadline.State state, String says) {
+      StepDeadline due, DeadlineCalculation on, StepDeadline.State state, String message) {
     return new StepDeadline(
         due.review(),
         due.step(),
@@ -76,8 +79,8 @@ record RecurringDeadlines(
         Optional.of(on),
         due.opens(),
         Optional.of(on.tooLateFrom()),
-        says + due.says(),
-        due.anchorPlace(),
+        message + due.message(),
+        due.anchorSequence(),
         Optional.empty(),
         due.barred());
   }

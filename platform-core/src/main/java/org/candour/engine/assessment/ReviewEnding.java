@@ -54,7 +54,7 @@ public record ReviewEnding(Step by, String outcome, Rule rule, EventTime when) {
             "“"
                 + what
                 + "” is no longer needed: the review ended on "
-                + when.words()
+                + when.displayText()
                 + " with the outcome “"
                 + outcome
                 + "” ("

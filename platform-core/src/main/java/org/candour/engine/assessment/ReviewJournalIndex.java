@@ -71,9 +71,9 @@ public final class ReviewJournalIndex {
   }
 
   /** Returns a copy with only the entries before a sequence number. */
-  ReviewJournalIndex before(long place) {
+  ReviewJournalIndex before(long sequence) {
     ReviewJournalIndex earlier = new ReviewJournalIndex(opening, opened, version);
-    all.stream().filter(known -> known.place() < place).forEach(earlier::add);
+    all.stream().filter(known -> known.sequence() < sequence).forEach(earlier::add);
     earlier.involved.addAll(involved);
     return earlier;
   }
@@ -123,15 +123,16 @@ public final class ReviewJournalIndex {
    * not count for the second.
    */
   public ReviewJournalIndex reopened(ReviewType type) {
-    List<KnownEntry> taken = all.stream().filter(k -> outcomeOf(k.what()).isPresent()).toList();
+    List<KnownEntry> taken = all.stream().filter(k -> outcomeOf(k.event()).isPresent()).toList();
     Map<String, Long> since = new HashMap<>();
     taken.forEach(
         known ->
             stepsReopenedBy(type, known)
                 .flatMap(step -> type.from(step).stream())
-                .forEach(step -> since.put(step, known.place())));
+                .forEach(step -> since.put(step, known.sequence())));
     taken.forEach(
-        known -> afterSentBack(type, known).forEach(s -> since.merge(s, known.place(), Math::max)));
+        known ->
+            afterSentBack(type, known).forEach(s -> since.merge(s, known.sequence(), Math::max)));
     long overspent = Commission.of(all, id()).costs().lastRiseInOverspend();
     if (overspent > 0) {
       // Escalating one overspend does not cover a greater one.
@@ -146,8 +147,8 @@ public final class ReviewJournalIndex {
     all.stream()
         .filter(
             known ->
-                ReviewStepKey.from(known.what())
-                    .map(key -> known.place() > since.getOrDefault(key.step(), 0L))
+                ReviewStepKey.from(known.event())
+                    .map(key -> known.sequence() > since.getOrDefault(key.step(), 0L))
                     .orElse(true))
         .forEach(left::add);
     left.involved.addAll(involved);
@@ -156,11 +157,11 @@ public final class ReviewJournalIndex {
 
   /** Returns the steps after a decision that this entry sent back, except its endorsements. */
   private static Stream<String> afterSentBack(ReviewType type, KnownEntry known) {
-    return ReviewStepKey.from(known.what())
+    return ReviewStepKey.from(known.event())
         .flatMap(key -> type.step(key.step()))
         .filter(Step.Endorsement.class::isInstance)
         .map(Step.Endorsement.class::cast)
-        .filter(step -> reopensAll(step, known.what()))
+        .filter(step -> reopensAll(step, known.event()))
         .map(
             step ->
                 type.from(step.of()).stream()
@@ -185,11 +186,11 @@ public final class ReviewJournalIndex {
   }
 
   private static Stream<String> stepsReopenedBy(ReviewType type, KnownEntry known) {
-    return ReviewStepKey.from(known.what())
+    return ReviewStepKey.from(known.event())
         .flatMap(key -> type.step(key.step()))
         .map(
             step ->
-                outcomeOf(known.what()).stream()
+                outcomeOf(known.event()).stream()
                     .flatMap(
                         outcome ->
                             Stream.concat(
@@ -224,10 +225,10 @@ public final class ReviewJournalIndex {
 
   void add(KnownEntry known) {
     all.add(known);
-    if (known.what() instanceof AgenciesNamed named) {
+    if (known.event() instanceof AgenciesNamed named) {
       involved.addAll(named.agencies());
       named.agencies().forEach(agency -> namedOn.putIfAbsent(agency, known.happened().day()));
-    } else if (known.what() instanceof AgenciesAsked asked) {
+    } else if (known.event() instanceof AgenciesAsked asked) {
       asked
           .by()
           .ifPresent(
@@ -235,10 +236,10 @@ public final class ReviewJournalIndex {
                   asked
                       .agencies()
                       .forEach(a -> individualDeadlines.put(key(asked.step(), a), day)));
-    } else if (known.what() instanceof Extended extended) {
+    } else if (known.event() instanceof Extended extended) {
       extensions.put(key(extended.step(), extended.rule()), extended.until());
     } else {
-      ReviewStepKey.from(known.what())
+      ReviewStepKey.from(known.event())
           .ifPresent(key -> byStep.computeIfAbsent(key.step(), s -> new ArrayList<>()).add(known));
     }
   }
@@ -301,7 +302,7 @@ public final class ReviewJournalIndex {
   Optional<KnownEntry> last(String step, Class<? extends JournalEvent> kind) {
     List<KnownEntry> entries = of(step);
     for (int i = entries.size() - 1; i >= 0; i--) {
-      if (kind.isInstance(entries.get(i).what())) {
+      if (kind.isInstance(entries.get(i).event())) {
         return Optional.of(entries.get(i));
       }
     }
@@ -311,13 +312,13 @@ public final class ReviewJournalIndex {
   /** Returns each time that a step was done. */
   List<EventTime> done(String step) {
     return of(step).stream()
-        .filter(k -> k.what() instanceof StepDone)
+        .filter(k -> k.event() instanceof StepDone)
         .map(KnownEntry::happened)
         .toList();
   }
 
   /** A planned date, and the sequence number of the entry that set it. */
-  record Planned(EventTime on, long place) {}
+  record Planned(EventTime on, long sequence) {}
 
   /** Returns a step's latest planned date. */
   Optional<Planned> planned(String step) {
@@ -334,28 +335,28 @@ public final class ReviewJournalIndex {
   /** Returns the entry that first put a step on the agenda of a meeting that is not cancelled. */
   Optional<KnownEntry> firstBooking(String step) {
     return of(step).stream()
-        .filter(k -> k.what() instanceof SittingPlanned && !isCalledOff(k))
+        .filter(k -> k.event() instanceof SittingPlanned && !isCalledOff(k))
         .findFirst();
   }
 
   /** Returns whether the entry schedules a meeting that was later cancelled. */
   private boolean isCalledOff(KnownEntry known) {
-    return known.what() instanceof SittingPlanned sittingPlanned
+    return known.event() instanceof SittingPlanned sittingPlanned
         && of(sittingPlanned.step()).stream()
-            .filter(later -> later.place() > known.place())
+            .filter(later -> later.sequence() > known.sequence())
             .anyMatch(
                 later ->
-                    later.what() instanceof SittingCalledOff off
+                    later.event() instanceof SittingCalledOff off
                         && off.meeting().equals(sittingPlanned.meeting())
                         && off.item().equals(sittingPlanned.item()));
   }
 
   private static Optional<Planned> plan(KnownEntry known) {
-    if (known.what() instanceof DayPlanned dayPlanned) {
-      return Optional.of(new Planned(dayPlanned.on(), known.place()));
+    if (known.event() instanceof DayPlanned dayPlanned) {
+      return Optional.of(new Planned(dayPlanned.on(), known.sequence()));
     }
-    return known.what() instanceof SittingPlanned sittingPlanned
-        ? Optional.of(new Planned(sittingPlanned.on(), known.place()))
+    return known.event() instanceof SittingPlanned sittingPlanned
+        ? Optional.of(new Planned(sittingPlanned.on(), known.sequence()))
         : Optional.empty();
   }
 
@@ -364,13 +365,13 @@ public final class ReviewJournalIndex {
     Map<String, Planned> last = new HashMap<>();
     byStep.values().stream()
         .flatMap(List::stream)
-        .sorted(Comparator.comparing(KnownEntry::place))
+        .sorted(Comparator.comparing(KnownEntry::sequence))
         .forEach(
             k -> {
-              if (k.what() instanceof SittingPlanned sittingPlanned
+              if (k.event() instanceof SittingPlanned sittingPlanned
                   && sittingPlanned.body().equals(body)
                   && !isCalledOff(k)) {
-                last.put(sittingPlanned.meeting(), new Planned(sittingPlanned.on(), k.place()));
+                last.put(sittingPlanned.meeting(), new Planned(sittingPlanned.on(), k.sequence()));
               }
             });
     return List.copyOf(last.values());

@@ -109,7 +109,8 @@ public record ReviewStatus(
                 s ->
                     s.isDone()
                         ? s
-                        : StepStatus.bare(s.step(), StepStatus.State.NOT_ASKED, List.of(reason))
+                        : StepStatus.withoutDetails(
+                                s.step(), StepStatus.State.NOT_ASKED, List.of(reason))
                             .answeredBy(s.byAgency()))
             .toList())
         .withOffers(List.of());

@@ -14,7 +14,7 @@ record SelfDeclaredInvolvement(FrameworkHistory frameworks) {
 
   /** Returns the agency that an entry's answer makes involved, if any. */
   Optional<String> agencyInvolvedBy(KnownEntry known, ReviewJournalIndex review) {
-    return known.what() instanceof StepDone stepDone
+    return known.event() instanceof StepDone stepDone
         ? frameworks
             .version(review.version())
             .flatMap(

@@ -23,8 +23,8 @@ import org.candour.domain.time.LondonTime;
  * @param calculation how the date was calculated; empty if its anchor has not occurred or no limit
  *     is set
  * @param opens the start of the window, before which it is too early
- * @param says a full description, even if there is no date
- * @param anchorPlace the sequence number of the entry it counts from, or 0; with the due time it
+ * @param message a full description, even if there is no date
+ * @param anchorSequence the sequence number of the entry it counts from, or 0; with the due time it
  *     identifies the occurrence
  * @param extendedFrom the due date before any extension
  * @param barred the blackout days
@@ -44,8 +44,8 @@ public record StepDeadline(
     Optional<DeadlineCalculation> calculation,
     Optional<DeadlineCalculation> opens,
     Optional<Instant> dueBefore,
-    String says,
-    long anchorPlace,
+    String message,
+    long anchorSequence,
     Optional<LocalDate> extendedFrom,
     Optional<BlackoutDays> barred,
     Optional<EventTime> met,
@@ -71,8 +71,8 @@ public record StepDeadline(
       Optional<DeadlineCalculation> reckoning,
       Optional<DeadlineCalculation> opens,
       Optional<Instant> dueBefore,
-      String says,
-      long anchorPlace,
+      String message,
+      long anchorSequence,
       Optional<LocalDate> extendedFrom,
       Optional<BlackoutDays> barred) {
     this(
@@ -87,8 +87,8 @@ public record StepDeadline(
         reckoning,
         opens,
         dueBefore,
-        says,
-        anchorPlace,
+        message,
+        anchorSequence,
         extendedFrom,
         barred,
         Optional.empty(),
@@ -157,8 +157,8 @@ public record StepDeadline(
         calculation,
         opens,
         dueBefore,
-        says,
-        anchorPlace,
+        message,
+        anchorSequence,
         extendedFrom,
         barred);
   }
@@ -176,7 +176,7 @@ public record StepDeadline(
             + ", because “"
             + waiting
             + "” waits for it and non-working days do not move that deadline. It would otherwise be "
-            + says;
+            + message;
     return new StepDeadline(
         review,
         step,
@@ -190,7 +190,7 @@ public record StepDeadline(
         opens,
         Optional.of(end),
         why,
-        anchorPlace,
+        anchorSequence,
         extendedFrom,
         barred,
         met,
@@ -224,8 +224,8 @@ public record StepDeadline(
         calculation,
         opens,
         dueBefore,
-        says,
-        anchorPlace,
+        message,
+        anchorSequence,
         extendedFrom,
         barred,
         when,
@@ -273,8 +273,8 @@ public record StepDeadline(
   }
 
   /** Returns the full description, adding that a counted due date is not a working day. */
-  public String saysWithClosure() {
-    return says
+  public String messageWithClosure() {
+    return message
         + day().flatMap(day -> calculation.map(r -> r.calendar().closedNotice(day))).orElse("");
   }
 

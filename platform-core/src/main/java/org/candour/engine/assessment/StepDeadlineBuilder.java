@@ -100,11 +100,11 @@ record StepDeadlineBuilder(
 
   /** A conditional limit does not start until it is known whether it applies. */
   private static CalculatedLimit undetermined(Finding only) {
-    String says =
+    String message =
         "This deadline only applies to some cases, and "
             + only.why()
             + ". It will be set when that is recorded.";
-    return new CalculatedLimit(Optional.empty(), Optional.empty(), says, 0);
+    return new CalculatedLimit(Optional.empty(), Optional.empty(), message, 0);
   }
 
   /** Returns the step's own limits, plus those counted back from a later planned step. */
@@ -126,7 +126,7 @@ record StepDeadlineBuilder(
     Owner owner = status.step().owner();
     CalculatedLimit calculated =
         new CalculatedLimit(
-            Optional.of(opening.opens()), Optional.empty(), opening.says(), opening.place());
+            Optional.of(opening.opens()), Optional.empty(), opening.message(), opening.sequence());
     return due(
         status,
         opening.limit(),
@@ -200,13 +200,15 @@ record StepDeadlineBuilder(
         extended
             .map(LondonTime::endOf)
             .or(() -> calculated.closes().map(DeadlineCalculation::tooLateFrom));
-    String says =
+    String message =
         extended
             .filter(day -> calculated.closes().isPresent())
             .flatMap(day -> given)
-            .map(extendedDate -> extendedDate.how() + ". Original deadline: " + calculated.says())
+            .map(
+                extendedDate -> extendedDate.how() + ". Original deadline: " + calculated.message())
             .orElseGet(
-                () -> calculated.says() + extended.map(clock.calendar()::closedNotice).orElse(""));
+                () ->
+                    calculated.message() + extended.map(clock.calendar()::closedNotice).orElse(""));
     return new StepDeadline(
             review.id(),
             status.step().id(),
@@ -219,8 +221,8 @@ record StepDeadlineBuilder(
             calculated.closes(),
             calculated.opens(),
             before,
-            says,
-            calculated.anchorPlace(),
+            message,
+            calculated.anchorSequence(),
             extended.flatMap(day -> calculated.closes().map(DeadlineCalculation::day)),
             calculated.barred())
         .met(status.met())

@@ -70,7 +70,7 @@ final class StepItemsReader {
                   step,
                   contacts().promises().stream()
                       .flatMap(promise -> promise.closed().stream())
-                      .map(KnownEntry::place));
+                      .map(KnownEntry::sequence));
       case URGENT_CONCERN ->
           UrgentConcern.in(index.all()).stream().anyMatch(UrgentConcern::isOpen)
               ? guarded.get()
@@ -82,16 +82,16 @@ final class StepItemsReader {
       case COMPLETED_ACTION ->
           actions().stream().anyMatch(ActionStatus::awaitsCheck)
               ? guarded.get()
-              : finished(step, checks().map(ActionImpact.Check::place));
+              : finished(step, checks().map(ActionImpact.Check::sequence));
       case UNCHANGED_RESULT ->
           checks()
               .filter(check -> check.result() == ImpactChecked.Result.UNCHANGED)
-              .map(ActionImpact.Check::place)
+              .map(ActionImpact.Check::sequence)
               .max(Comparator.naturalOrder())
               .map(
                   since ->
                       recorded
-                          .filter(decided -> decided.place().orElse(Long.MAX_VALUE) > since)
+                          .filter(decided -> decided.sequence().orElse(Long.MAX_VALUE) > since)
                           .orElseGet(guarded))
               .orElseGet(() -> notAsked(step));
     };
@@ -112,7 +112,7 @@ final class StepItemsReader {
             () ->
                 progress.people().isEmpty()
                     ? guarded.get()
-                    : StepStatus.bare(
+                    : StepStatus.withoutDetails(
                         step,
                         State.NOT_ASKED,
                         List.of(
@@ -147,7 +147,7 @@ final class StepItemsReader {
 
   /** The first report lets later steps start. The duty ends with a report on the finished plan. */
   private StepStatus progressReports(StepStatus reported) {
-    long place = reported.place().orElse(0L);
+    long sequence = reported.sequence().orElse(0L);
     List<ActionStatus> typed = actionsOfItsType(reported.step());
     boolean finished =
         (typed.isEmpty() ? actions() : typed)
@@ -156,7 +156,8 @@ final class StepItemsReader {
                     action ->
                         !action.state().isOpen()
                             && !action.state().waits()
-                            && action.said().stream().allMatch(update -> update.place() < place));
+                            && action.updates().stream()
+                                .allMatch(update -> update.sequence() < sequence));
     return finished ? reported : reported.withState(State.OPEN);
   }
 
@@ -165,7 +166,7 @@ final class StepItemsReader {
         .filter(
             known ->
                 guarded.state() == State.OPEN
-                    && known.what() instanceof ContactEvent.FamilyContactNamed
+                    && known.event() instanceof ContactEvent.FamilyContactNamed
                     && known.isActive())
         .findFirst()
         .map(named -> met(step, named))
@@ -173,10 +174,10 @@ final class StepItemsReader {
   }
 
   /** Nothing is outstanding, so the last of these entries completed the step, if there is one. */
-  private StepStatus finished(Step step, Stream<Long> places) {
-    return places
+  private StepStatus finished(Step step, Stream<Long> sequences) {
+    return sequences
         .max(Comparator.naturalOrder())
-        .flatMap(last -> index.all().stream().filter(known -> known.place() == last).findFirst())
+        .flatMap(last -> index.all().stream().filter(known -> known.sequence() == last).findFirst())
         .map(known -> met(step, known))
         .orElseGet(() -> notAsked(step));
   }
@@ -190,7 +191,7 @@ final class StepItemsReader {
   }
 
   private static StepStatus notAsked(Step step) {
-    return StepStatus.bare(step, State.NOT_ASKED, List.of());
+    return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
   }
 
   /** Whether a step has nothing to work on, and so does not keep a finished review open. */
@@ -213,7 +214,7 @@ final class StepItemsReader {
           .map(
               promise ->
                   deadline(
-                      step, owner, promise.by(), promise.place(), "Promised to the family by "))
+                      step, owner, promise.by(), promise.sequence(), "Promised to the family by "))
           .toList();
     }
     if (status.state() == State.OPEN && step.items().isFor(ForEach.URGENT_CONCERN)) {
@@ -225,7 +226,7 @@ final class StepItemsReader {
                       step,
                       step.owner(),
                       concern.raised().happened().day(),
-                      concern.place(),
+                      concern.sequence(),
                       "An urgent concern is followed up on the day it is raised, "))
           .toList();
     }
@@ -241,7 +242,7 @@ final class StepItemsReader {
                                   step,
                                   step.owner(),
                                   day,
-                                  action.place(),
+                                  action.sequence(),
                                   "The impact of a completed action is to be checked by "))
                       .stream())
           .toList();
@@ -250,7 +251,7 @@ final class StepItemsReader {
   }
 
   private StepDeadline deadline(
-      Step step, Owner owner, LocalDate day, long place, String introduction) {
+      Step step, Owner owner, LocalDate day, long sequence, String introduction) {
     Instant end = LondonTime.endOf(day);
     return new StepDeadline(
         review.id(),
@@ -265,7 +266,7 @@ final class StepItemsReader {
         Optional.empty(),
         Optional.of(end),
         introduction + LondonTime.format(day) + ".",
-        place,
+        sequence,
         Optional.empty(),
         Optional.empty());
   }

@@ -104,7 +104,11 @@ public final class StepReader {
                     s -> s.isDone() || recursIndefinitely(s.step()) || items.lapses(s.step()));
     return over
         ? all.stream()
-            .map(s -> s.isDone() ? s : StepStatus.bare(s.step(), State.NOT_ASKED, List.of()))
+            .map(
+                s ->
+                    s.isDone()
+                        ? s
+                        : StepStatus.withoutDetails(s.step(), State.NOT_ASKED, List.of()))
             .toList()
         : all;
   }
@@ -142,7 +146,7 @@ public final class StepReader {
     StepStatus known = cache.get(id);
     if (known == null) {
       Step step = Optional.ofNullable(byId.get(id)).orElseThrow();
-      cache.put(id, StepStatus.bare(step, State.WAITS, List.of()));
+      cache.put(id, StepStatus.withoutDetails(step, State.WAITS, List.of()));
       known = computeStatus(step);
       cache.put(id, known);
     }
@@ -195,7 +199,8 @@ public final class StepReader {
             .filter(closed -> !closed.stillAllows(step))
             .map(
                 closed ->
-                    StepStatus.bare(step, State.NOT_ASKED, List.of(closed.reason(step.name()))))
+                    StepStatus.withoutDetails(
+                        step, State.NOT_ASKED, List.of(closed.reason(step.name()))))
             .orElse(status);
   }
 
@@ -212,7 +217,7 @@ public final class StepReader {
             "“" + step.taskName() + "” is no longer needed because the decision has been made.");
     return status.state() == State.OPEN
         ? status.asOvertaken(reason)
-        : StepStatus.bare(step, State.NOT_ASKED, List.of(reason));
+        : StepStatus.withoutDetails(step, State.NOT_ASKED, List.of(reason));
   }
 
   /** Reads only what was recorded, because the decision's own guard may refer back to the step. */
@@ -264,14 +269,16 @@ public final class StepReader {
     }
     return duties.asksAny(duty)
         ? duties.recorded(duty).orElseGet(() -> duties.answered(duty, guarded(duty)))
-        : StepStatus.bare(duty, State.NOT_ASKED, List.of());
+        : StepStatus.withoutDetails(duty, State.NOT_ASKED, List.of());
   }
 
   /** A recurring duty stays open until the step that ends it is met. */
   private StepStatus recurringStatus(Step.Obligation duty, TimeLimitShape.Again again) {
     boolean over = again.until().map(id -> of(id).state() == State.MET).orElse(false);
     return over
-        ? duties.recorded(duty).orElseGet(() -> StepStatus.bare(duty, State.NOT_ASKED, List.of()))
+        ? duties
+            .recorded(duty)
+            .orElseGet(() -> StepStatus.withoutDetails(duty, State.NOT_ASKED, List.of()))
         : guarded(duty);
   }
 
@@ -291,23 +298,23 @@ public final class StepReader {
   private StepStatus guarded(Step step) {
     List<Reason> forbidden = prohibitions.against(step, Optional.empty());
     if (!forbidden.isEmpty()) {
-      return StepStatus.bare(step, State.NOT_ASKED, forbidden);
+      return StepStatus.withoutDetails(step, State.NOT_ASKED, forbidden);
     }
     StepPrerequisites.PrerequisiteState prerequisite = prerequisites.to(step);
     if (prerequisite.closed()) {
-      return StepStatus.bare(step, State.NOT_ASKED, List.of());
+      return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
     }
     List<Reason> waits = new ArrayList<>(prohibitions.notKnown(step, Optional.empty()));
     boolean hasItsActions = !items.actionsOfItsType(step).isEmpty();
     if (!hasItsActions
         && step.items().plan().forType().isPresent()
         && step.guard().onlyWhen().isEmpty()) {
-      return StepStatus.bare(step, State.NOT_ASKED, List.of());
+      return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
     }
     if (!hasItsActions && step.guard().onlyWhen().isPresent()) {
       Finding finding = evaluate(step.guard().onlyWhen().get());
       if (finding.answer() == Answer.NO) {
-        return StepStatus.bare(step, State.NOT_ASKED, List.of());
+        return StepStatus.withoutDetails(step, State.NOT_ASKED, List.of());
       }
       if (finding.answer() == Answer.NOT_KNOWN) {
         waits.add(notKnown(step, finding));
@@ -317,12 +324,12 @@ public final class StepReader {
       endorsable(endorsement, waits);
     }
     if (!prerequisite.first().isEmpty()) { // most steps wait, and few readers ask why
-      return StepStatus.bare(
+      return StepStatus.withoutDetails(
           step,
           State.WAITS,
           new LazyList<>(() -> withPrerequisites(waits, step, prerequisite.first())));
     }
-    return StepStatus.bare(step, waits.isEmpty() ? State.OPEN : State.WAITS, waits);
+    return StepStatus.withoutDetails(step, waits.isEmpty() ? State.OPEN : State.WAITS, waits);
   }
 
   private static List<Reason> withPrerequisites(
@@ -394,7 +401,7 @@ public final class StepReader {
                 .map(stepStatus -> "“" + stepStatus.step().name() + "”")
                 .distinct()
                 .toList());
-    String says =
+    String message =
         names
             + " comes first, and "
             + (any.size() == 1 ? describe(first.state()) : "none of them has been recorded")
@@ -402,7 +409,7 @@ public final class StepReader {
     // Even a weakly enforced rule fixes the order, so skipping ahead requires a reason.
     boolean weak = step.rule().level().compareTo(Enforcement.REFUSE_UNLESS_REASON) > 0;
     Rule rule = weak ? step.rule().at(Enforcement.REFUSE_UNLESS_REASON) : step.rule();
-    return Reason.of(rule, says).withRemedy("Record " + names + " first.");
+    return Reason.of(rule, message).withRemedy("Record " + names + " first.");
   }
 
   private static String describe(State state) {

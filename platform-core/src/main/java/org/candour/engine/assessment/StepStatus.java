@@ -19,7 +19,7 @@ import org.candour.engine.validation.KnownEntry;
  *
  * @param waitsFor the reasons why it cannot start yet; empty unless it is waiting
  * @param outcome the id of its option, outcome or answer
- * @param place the sequence number of the entry that met it
+ * @param sequence the sequence number of the entry that met it
  * @param met when it was met
  * @param planned its latest planned date
  * @param byAgency each agency's answer if agencies answer individually, as an empty string if
@@ -37,7 +37,7 @@ public record StepStatus(
     List<StepDeadline> due,
     Optional<String> outcome,
     Optional<String> outcomeLabel,
-    Optional<Long> place,
+    Optional<Long> sequence,
     Optional<EventTime> met,
     Optional<EventTime> planned,
     Map<String, String> byAgency,
@@ -58,7 +58,7 @@ public record StepStatus(
       List<StepDeadline> due,
       Optional<String> outcome,
       Optional<String> outcomeLabel,
-      Optional<Long> place,
+      Optional<Long> sequence,
       Optional<EventTime> met,
       Optional<EventTime> planned,
       Map<String, String> byAgency,
@@ -71,7 +71,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -89,7 +89,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -99,7 +99,7 @@ public record StepStatus(
   }
 
   /** Creates the status of a step that has not been done. */
-  static StepStatus bare(Step step, State state, List<Reason> waits) {
+  static StepStatus withoutDetails(Step step, State state, List<Reason> waits) {
     return new StepStatus(
         step,
         state,
@@ -141,7 +141,7 @@ public record StepStatus(
         List.of(),
         Optional.of(outcome),
         Optional.of(label),
-        Optional.of(by.place()),
+        Optional.of(by.sequence()),
         Optional.of(by.happened()),
         Optional.empty(),
         Map.of(),
@@ -174,7 +174,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -191,7 +191,7 @@ public record StepStatus(
         due,
         Optional.of(option),
         Optional.of(label),
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -215,7 +215,8 @@ public record StepStatus(
   /** Returns the current escalation level's deadline, if it has a limit. */
   public Optional<StepDeadline> escalationDeadline() {
     return escalation.flatMap(
-        position -> due.stream().filter(d -> d.anchorPlace() == position.place()).findFirst());
+        position ->
+            due.stream().filter(d -> d.anchorSequence() == position.sequence()).findFirst());
   }
 
   /** Returns the level that a disagreement has reached or was settled at. */
@@ -241,7 +242,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -264,7 +265,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -281,7 +282,7 @@ public record StepStatus(
         stepDeadlines,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -298,7 +299,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         Optional.of(when),
         planned,
         byAgency,
@@ -315,7 +316,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         day,
         byAgency,
@@ -332,7 +333,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         byAgency,
@@ -349,7 +350,7 @@ public record StepStatus(
         due,
         outcome,
         outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         agencies,
@@ -374,7 +375,7 @@ public record StepStatus(
         due,
         whole ? Optional.empty() : outcome,
         whole ? Optional.empty() : outcomeLabel,
-        place,
+        sequence,
         met,
         planned,
         left,

@@ -24,7 +24,7 @@ record TimeLimitCalculator(
     WorkingCalendar calendar, Function<DeadlineAnchor, Optional<Anchored>> anchors) {
 
   /** The time of an anchor event, and the sequence number of its entry. */
-  record Anchored(EventTime when, long place) {}
+  record Anchored(EventTime when, long sequence) {}
 
   /**
    * The result of calculating one time limit.
@@ -36,14 +36,14 @@ record TimeLimitCalculator(
       Optional<DeadlineCalculation> opens,
       Optional<DeadlineCalculation> closes,
       Optional<BlackoutDays> barred,
-      String says,
-      long anchorPlace) {
+      String message,
+      long anchorSequence) {
     CalculatedLimit(
         Optional<DeadlineCalculation> opens,
         Optional<DeadlineCalculation> closes,
-        String says,
-        long anchorPlace) {
-      this(opens, closes, Optional.empty(), says, anchorPlace);
+        String message,
+        long anchorSequence) {
+      this(opens, closes, Optional.empty(), message, anchorSequence);
     }
   }
 
@@ -102,17 +102,18 @@ record TimeLimitCalculator(
                         ? new BlackoutDays.Yearly(near.gap(), at.when(), calendar)
                         : BlackoutDays.around(near.gap(), at.when(), calendar),
                     ". Counted from: " + near.anchor().name() + ".",
-                    at.place()))
+                    at.sequence()))
         .orElseGet(
             () ->
                 notStarted(
-                    "Not within " + near.gap().words() + " of: " + near.anchor().name(),
+                    "Not within " + near.gap().displayText() + " of: " + near.anchor().name(),
                     near.anchor()));
   }
 
-  private static CalculatedLimit blackout(BlackoutDays days, String counted, long place) {
-    String says = "Not " + days.words() + counted;
-    return new CalculatedLimit(Optional.empty(), Optional.empty(), Optional.of(days), says, place);
+  private static CalculatedLimit blackout(BlackoutDays days, String counted, long sequence) {
+    String message = "Not " + days.displayText() + counted;
+    return new CalculatedLimit(
+        Optional.empty(), Optional.empty(), Optional.of(days), message, sequence);
   }
 
   /**
@@ -120,11 +121,14 @@ record TimeLimitCalculator(
    * dates.
    */
   private CalculatedLimit recurring(TimeLimitShape.Again again) {
-    String says = "Due " + again.recurrence().words() + ", from: " + again.anchor().name();
+    String message = "Due " + again.recurrence().displayText() + ", from: " + again.anchor().name();
     return anchors
         .apply(again.anchor())
-        .map(at -> new CalculatedLimit(Optional.empty(), Optional.empty(), says + ".", at.place()))
-        .orElseGet(() -> notStarted(says, again.anchor()));
+        .map(
+            at ->
+                new CalculatedLimit(
+                    Optional.empty(), Optional.empty(), message + ".", at.sequence()))
+        .orElseGet(() -> notStarted(message, again.anchor()));
   }
 
   private CalculatedLimit within(TimeLimitShape.Within within) {
@@ -136,8 +140,8 @@ record TimeLimitCalculator(
               return new CalculatedLimit(
                   Optional.empty(),
                   Optional.of(closes),
-                  words(closes, within.anchor()),
-                  at.place());
+                  displayText(closes, within.anchor()),
+                  at.sequence());
             })
         .orElseGet(
             () ->
@@ -150,14 +154,18 @@ record TimeLimitCalculator(
         .map(
             at -> {
               WindowCalculation window = between.window().from(at.when(), calendar);
-              String says = window.explain() + ". Counted from: " + between.anchor().name() + ".";
+              String message =
+                  window.explain() + ". Counted from: " + between.anchor().name() + ".";
               return new CalculatedLimit(
-                  Optional.of(window.opens()), Optional.of(window.closes()), says, at.place());
+                  Optional.of(window.opens()),
+                  Optional.of(window.closes()),
+                  message,
+                  at.sequence());
             })
         .orElseGet(
             () ->
                 notStarted(
-                    "Due " + between.window().words() + " after " + between.anchor().name(),
+                    "Due " + between.window().displayText() + " after " + between.anchor().name(),
                     between.anchor()));
   }
 
@@ -167,14 +175,15 @@ record TimeLimitCalculator(
         .map(
             at -> {
               DeadlineCalculation opens = notBefore.gap().gap().from(at.when(), calendar);
-              String says = "Not before " + words(opens, notBefore.anchor());
-              return new CalculatedLimit(Optional.of(opens), Optional.empty(), says, at.place());
+              String message = "Not before " + displayText(opens, notBefore.anchor());
+              return new CalculatedLimit(
+                  Optional.of(opens), Optional.empty(), message, at.sequence());
             })
         .orElseGet(
             () ->
                 notStarted(
                     "Not before "
-                        + notBefore.gap().gap().words()
+                        + notBefore.gap().gap().displayText()
                         + " after "
                         + notBefore.anchor().name(),
                     notBefore.anchor()));
@@ -188,7 +197,7 @@ record TimeLimitCalculator(
       if (reckoned.closes().isPresent()) {
         running.add(reckoned);
       } else {
-        waiting.add(reckoned.says());
+        waiting.add(reckoned.message());
       }
     }
     return running.isEmpty()
@@ -200,45 +209,45 @@ record TimeLimitCalculator(
     EarliestDeadline all =
         new EarliestDeadline(running.stream().flatMap(r -> r.closes().stream()).toList());
     DeadlineCalculation governs = all.governing();
-    long place =
+    long sequence =
         running.stream()
             .filter(r -> r.closes().equals(Optional.of(governs)))
-            .mapToLong(CalculatedLimit::anchorPlace)
+            .mapToLong(CalculatedLimit::anchorSequence)
             .findFirst()
             .orElse(0);
-    String says =
+    String message =
         running.stream()
             .sorted(
                 Comparator.comparing(
                     r -> r.closes().map(DeadlineCalculation::tooLateFrom).orElseThrow()))
-            .map(CalculatedLimit::says)
+            .map(CalculatedLimit::message)
             .collect(Collectors.joining(" Also applies: ", "The earliest deadline applies. ", ""));
     String also = waiting.isEmpty() ? "" : " " + String.join(" ", waiting);
-    return new CalculatedLimit(Optional.empty(), Optional.of(governs), says + also, place);
+    return new CalculatedLimit(Optional.empty(), Optional.of(governs), message + also, sequence);
   }
 
   private static CalculatedLimit byCase(TimeLimitShape shape, Optional<LocalDate> set) {
-    String says = ((TimeLimitShape.SetByCase) shape).says();
+    String message = ((TimeLimitShape.SetByCase) shape).says();
     String now = set.map(day -> "Set for " + LondonTime.format(day) + ". ").orElse("");
-    return new CalculatedLimit(Optional.empty(), Optional.empty(), now + says, 0);
+    return new CalculatedLimit(Optional.empty(), Optional.empty(), now + message, 0);
   }
 
   private CalculatedLimit notStarted(String what, DeadlineAnchor anchor) {
     boolean partly =
         anchors instanceof AnchorResolver anchorResolver && anchorResolver.hasPartialDate(anchor);
-    String says =
+    String message =
         what
             + (partly
                 ? ". Only the month or year is known. The clock starts when the full"
                     + " date is recorded."
                 : ". The clock starts when that is recorded.");
-    return new CalculatedLimit(Optional.empty(), Optional.empty(), says, 0);
+    return new CalculatedLimit(Optional.empty(), Optional.empty(), message, 0);
   }
 
-  private static String words(DeadlineCalculation calculation, DeadlineAnchor anchor) {
+  private static String displayText(DeadlineCalculation calculation, DeadlineAnchor anchor) {
     if (anchor instanceof DeadlineAnchor.AnsweredDate) {
       return calculation.date() + ". This is " + anchor.name() + ".";
     }
-    return calculation.words() + ". Counted from: " + anchor.name() + ".";
+    return calculation.displayText() + ". Counted from: " + anchor.name() + ".";
   }
 }

@@ -67,7 +67,7 @@ public final class Audit {
                 new Audit(
                     rules,
                     journal.stream()
-                        .filter(entry -> entry.what() instanceof ReviewEvent.ReviewOpened)
+                        .filter(entry -> entry.event() instanceof ReviewEvent.ReviewOpened)
                         .findFirst()
                         .flatMap(opening -> frameworks.version(opening.metadata().framework()))
                         .flatMap(framework -> framework.pathway(type.id()))
@@ -88,7 +88,7 @@ public final class Audit {
   }
 
   private void apply(KnownEntry known) {
-    JournalEvent event = known.what();
+    JournalEvent event = known.event();
     if (event instanceof AuditEvent.AuditQuestionsSet) {
       questions = AuditFields.questions(event);
       grades = AuditFields.grades(event);
@@ -160,17 +160,17 @@ public final class Audit {
 
   /** Returns the moderation of an organisation's latest form. */
   public Optional<Form> moderation(String agency) {
-    long formSent = form(agency, AuditSubject.SELF).map(form -> form.entry().place()).orElse(0L);
+    long formSent = form(agency, AuditSubject.SELF).map(form -> form.entry().sequence()).orElse(0L);
     return Optional.ofNullable(moderations.get(agency))
-        .filter(moderation -> moderation.entry().place() > formSent);
+        .filter(moderation -> moderation.entry().sequence() > formSent);
   }
 
   public List<UrgentConcern> concerns() {
     return concerns;
   }
 
-  public Optional<UrgentConcern> concern(long place) {
-    return concerns.stream().filter(concern -> concern.place() == place).findFirst();
+  public Optional<UrgentConcern> concern(long sequence) {
+    return concerns.stream().filter(concern -> concern.sequence() == sequence).findFirst();
   }
 
   /** Says what must be added before the audit can be sent; empty if it is ready. */

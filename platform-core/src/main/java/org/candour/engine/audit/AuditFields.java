@@ -173,7 +173,7 @@ public final class AuditFields {
 
   /** Returns an answer as text; empty if there is none. */
   public static String text(Map<String, Value> answers, String key) {
-    return Optional.ofNullable(answers.get(key)).map(Value::words).orElse("");
+    return Optional.ofNullable(answers.get(key)).map(Value::displayText).orElse("");
   }
 
   public static Optional<LocalDate> day(Map<String, Value> answers, String key) {

@@ -30,7 +30,7 @@ public record AuditSubject(String id, String name, Optional<LocalDate> born, Str
             + journal.stream()
                 .flatMap(
                     entry ->
-                        entry.what() instanceof AuditEvent.AuditSubjectRecorded recorded
+                        entry.event() instanceof AuditEvent.AuditSubjectRecorded recorded
                             ? Stream.of(recorded.subject())
                             : Stream.<String>empty())
                 .distinct()

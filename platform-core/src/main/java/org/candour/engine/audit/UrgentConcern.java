@@ -26,13 +26,14 @@ public record UrgentConcern(
   public static List<UrgentConcern> in(List<KnownEntry> entries) {
     Map<Long, UrgentConcern> concerns = new LinkedHashMap<>();
     for (KnownEntry known : entries) {
-      if (known.isActive() && known.what() instanceof AuditEvent.AuditConcernRaised event) {
+      if (known.isActive() && known.event() instanceof AuditEvent.AuditConcernRaised event) {
         concerns.put(
-            known.place(),
+            known.sequence(),
             new UrgentConcern(
                 known, event.agency(), event.subject(), event.answers(), Optional.empty()));
-      } else if (known.isActive() && known.what() instanceof AuditEvent.AuditConcernUpdated event) {
-        concerns.computeIfPresent(event.concern(), (place, concern) -> concern.updatedBy(known));
+      } else if (known.isActive()
+          && known.event() instanceof AuditEvent.AuditConcernUpdated event) {
+        concerns.computeIfPresent(event.concern(), (sequence, concern) -> concern.updatedBy(known));
       }
     }
     return List.copyOf(concerns.values());
@@ -40,19 +41,19 @@ public record UrgentConcern(
 
   private UrgentConcern updatedBy(KnownEntry update) {
     Map<String, Value> all = new HashMap<>(answers);
-    all.putAll(update.what().answers());
+    all.putAll(update.event().answers());
     return new UrgentConcern(
         raised,
         agency,
         subject,
         all,
-        update.what().answers().containsKey(AuditFields.ACTION)
-            ? Optional.of(update.place())
+        update.event().answers().containsKey(AuditFields.ACTION)
+            ? Optional.of(update.sequence())
             : closedAt);
   }
 
-  public long place() {
-    return raised.place();
+  public long sequence() {
+    return raised.sequence();
   }
 
   public boolean isOpen() {

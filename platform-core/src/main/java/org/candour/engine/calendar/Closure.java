@@ -25,25 +25,25 @@ public record Closure(JournalEntry entry, State state, Optional<JournalEntry> as
     OPEN
   }
 
-  private DaysClosed what() {
-    return (DaysClosed) entry.what();
+  private DaysClosed event() {
+    return (DaysClosed) entry.event();
   }
 
   /** Returns the closure's id: the sequence number of its entry in the partnership's journal. */
-  public long place() {
-    return entry.place();
+  public long sequence() {
+    return entry.sequence();
   }
 
   public LocalDate from() {
-    return what().from();
+    return event().from();
   }
 
   public LocalDate until() {
-    return what().until();
+    return event().until();
   }
 
   public String name() {
-    return what().name();
+    return event().name();
   }
 
   /** Returns whether its days currently count as closed. */

@@ -22,30 +22,30 @@ public record Closures(List<Closure> all) {
    * a second person.
    */
   public static Closures in(List<JournalEntry> journal) {
-    Map<Long, Closure> byPlace = new LinkedHashMap<>();
+    Map<Long, Closure> bySequence = new LinkedHashMap<>();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof DaysClosed) {
-        byPlace.put(
-            entry.place(),
+      if (entry.event() instanceof DaysClosed) {
+        bySequence.put(
+            entry.sequence(),
             entry.effective()
                 ? new Closure(entry, State.CLOSED, Optional.empty())
                 : new Closure(entry, State.TO_CLOSE, Optional.of(entry)));
-      } else if (entry.what() instanceof DaysOpened daysOpened) {
-        byPlace.computeIfPresent(
+      } else if (entry.event() instanceof DaysOpened daysOpened) {
+        bySequence.computeIfPresent(
             daysOpened.place(),
-            (place, closure) ->
+            (sequence, closure) ->
                 entry.effective()
                     ? closure.withState(State.OPEN, Optional.empty())
                     : closure.withState(State.TO_OPEN, Optional.of(entry)));
-      } else if (entry.what() instanceof DaysAnswered daysAnswered) {
-        byPlace.replaceAll((place, closure) -> answered(closure, daysAnswered));
+      } else if (entry.event() instanceof DaysAnswered daysAnswered) {
+        bySequence.replaceAll((sequence, closure) -> answered(closure, daysAnswered));
       }
     }
-    return new Closures(new ArrayList<>(byPlace.values()));
+    return new Closures(new ArrayList<>(bySequence.values()));
   }
 
   private static Closure answered(Closure closure, DaysAnswered daysAnswered) {
-    if (closure.asked().filter(entry -> entry.place() == daysAnswered.place()).isEmpty()) {
+    if (closure.asked().filter(entry -> entry.sequence() == daysAnswered.place()).isEmpty()) {
       return closure;
     }
     boolean closed = (closure.state() == State.TO_CLOSE) == daysAnswered.agreed();
@@ -53,14 +53,15 @@ public record Closures(List<Closure> all) {
   }
 
   /** Finds the closure created at this sequence number. */
-  public Optional<Closure> at(long place) {
-    return all.stream().filter(closure -> closure.place() == place).findFirst();
+  public Optional<Closure> at(long sequence) {
+    return all.stream().filter(closure -> closure.sequence() == sequence).findFirst();
   }
 
   /** Finds the closure whose entry at this sequence number is awaiting a second person. */
-  public Optional<Closure> awaitingApprovalAt(long place) {
+  public Optional<Closure> awaitingApprovalAt(long sequence) {
     return all.stream()
-        .filter(closure -> closure.asked().filter(entry -> entry.place() == place).isPresent())
+        .filter(
+            closure -> closure.asked().filter(entry -> entry.sequence() == sequence).isPresent())
         .findFirst();
   }
 

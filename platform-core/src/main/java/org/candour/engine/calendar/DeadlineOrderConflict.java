@@ -102,7 +102,7 @@ public record DeadlineOrderConflict(StepDeadline first, StepDeadline next) {
   }
 
   /** Describes the conflict, for a preview. */
-  public String says() {
+  public String message() {
     return "“"
         + first.stepName()
         + "” would be due by "

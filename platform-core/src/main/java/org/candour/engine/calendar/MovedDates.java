@@ -33,7 +33,7 @@ public record MovedDates(List<MovedDate> all, List<DeadlineOrderConflict> outOfO
           due.step(),
           due.rule().id().value(),
           due.responsibleParty(),
-          due.anchorPlace());
+          due.anchorSequence());
     }
   }
 

@@ -102,10 +102,10 @@ public record CaseMigration(CaseFile caseFile, Assessment now, Framework to) {
   }
 
   private static Optional<Integer> version(JournalEntry entry) {
-    if (entry.what() instanceof GoesByVersion version) {
+    if (entry.event() instanceof GoesByVersion version) {
       return Optional.of(version.version());
     }
-    return entry.what() instanceof CaseOpened
+    return entry.event() instanceof CaseOpened
         ? Optional.of(entry.metadata().framework())
         : Optional.empty();
   }

@@ -68,7 +68,7 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
                         "“"
                             + status.step().name()
                             + "” was due to be decided on "
-                            + on.words()
+                            + on.displayText()
                             + ", but no decision has been recorded.")
                     .withRemedy("Record the decision, or set a new date."));
   }
@@ -81,9 +81,9 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
         .filter(
             entry ->
                 entry.awaitsConfirmation()
-                    && entry.what().basedOnSitting().isPresent()
+                    && entry.event().basedOnSitting().isPresent()
                     && !since.isSuperseded(entry))
-        .flatMap(entry -> ReviewStepKey.from(entry.what()).stream())
+        .flatMap(entry -> ReviewStepKey.from(entry.event()).stream())
         .filter(key -> key.review().equals(review.review()))
         .flatMap(key -> review.type().step(key.step()).stream())
         .distinct()
@@ -93,7 +93,7 @@ record PendingDecisions(CaseFile caseFile, Assessment now) {
                     .withRemedy("Confirm it first, or record what was decided."));
   }
 
-  private static Reason reason(String says) {
-    return Reason.integrity("version", says);
+  private static Reason reason(String message) {
+    return Reason.integrity("version", message);
   }
 }

@@ -28,7 +28,7 @@ public final class PreMigrationView {
   }
 
   private static boolean isLater(JournalEntry entry, EventTime happened) {
-    return entry.what() instanceof GoesByVersion
+    return entry.event() instanceof GoesByVersion
         && entry.metadata().happened().start().isAfter(happened.start());
   }
 
@@ -38,6 +38,6 @@ public final class PreMigrationView {
    */
   private static JournalEntry ineffective(JournalEntry entry) {
     return new JournalEntry(
-        entry.subject(), entry.place(), entry.metadata(), entry.what(), NOT_YET);
+        entry.subject(), entry.sequence(), entry.metadata(), entry.event(), NOT_YET);
   }
 }

@@ -53,7 +53,7 @@ record AgreementValidator(
   }
 
   private Reason notAMember() {
-    String who = bodies().map(Owner::said).findFirst().orElse("");
+    String who = bodies().map(Owner::displayText).findFirst().orElse("");
     return who.isEmpty()
         ? Reason.integrity(
                 "act",
@@ -104,7 +104,7 @@ record AgreementValidator(
         switch (it.act()) {
           case ENDORSE -> since(status, context);
           case EXTEND -> lastExtended(it.review(), it.step(), it.to(), caseFile);
-          case SETTLE -> status.escalationPosition().map(EscalationPosition::place).orElse(0L);
+          case SETTLE -> status.escalationPosition().map(EscalationPosition::sequence).orElse(0L);
         };
     return Optional.ofNullable(
             MemberConsensusValidator.latestAgreements(it, since, context, caseFile)
@@ -123,11 +123,11 @@ record AgreementValidator(
             ? context.assessment().all().stream()
                 .filter(review -> review.steps().contains(status))
                 .flatMap(review -> review.step(endorsement.of()).stream())
-                .flatMap(decision -> decision.place().stream())
+                .flatMap(decision -> decision.sequence().stream())
                 .findFirst()
                 .orElse(0L)
             : 0L;
-    return Math.max(decided, status.place().orElse(0L));
+    return Math.max(decided, status.sequence().orElse(0L));
   }
 
   /** Returns the sequence number of the last extension under this rule, or 0 if there is none. */
@@ -136,11 +136,11 @@ record AgreementValidator(
         .filter(
             entry ->
                 entry.effective()
-                    && entry.what() instanceof Extended extended
+                    && entry.event() instanceof Extended extended
                     && extended.review().equals(review)
                     && extended.step().equals(step)
                     && extended.rule().equals(rule))
-        .mapToLong(entry -> entry.place())
+        .mapToLong(entry -> entry.sequence())
         .max()
         .orElse(0L);
   }
@@ -152,7 +152,7 @@ record AgreementValidator(
             .filter(KnownEntry::isActive)
             .filter(
                 known ->
-                    known.what() instanceof Extended otherExtended
+                    known.event() instanceof Extended otherExtended
                         && otherExtended.review().equals(extended.review())
                         && otherExtended.step().equals(extended.step())
                         && otherExtended.rule().equals(extended.rule()))

@@ -62,7 +62,8 @@ final class AnsweredDeadlineValidator {
         .map(
             deadline ->
                 Reason.integrity(
-                        question, "The deadline of " + deadline.words() + " has already passed.")
+                        question,
+                        "The deadline of " + deadline.displayText() + " has already passed.")
                     .withRemedy(
                         "Enter today’s date or a later one, or record this as a past event."));
   }

@@ -24,11 +24,11 @@ record AttentionItemSelector(CaseJournalIndex index) {
   List<Attention> unresolved(List<Attention> findings) {
     return findings.stream()
         .filter(
-            attention -> !(isIneffectiveReferral(attention) && referredSince(attention.place())))
+            attention -> !(isIneffectiveReferral(attention) && referredSince(attention.sequence())))
         .map(
             attention ->
                 isIneffectiveReferral(attention)
-                    ? new Attention(attention.place(), attention.reason().withRemedy(REFER_ANEW))
+                    ? new Attention(attention.sequence(), attention.reason().withRemedy(REFER_ANEW))
                     : attention)
         .toList();
   }
@@ -37,9 +37,9 @@ record AttentionItemSelector(CaseJournalIndex index) {
   List<WorkListItem> all(List<Attention> findings) {
     Map<Long, WorkListItem> all = new LinkedHashMap<>();
     for (Attention attention : findings) {
-      entry(attention.place())
+      entry(attention.sequence())
           .flatMap(known -> of(attention, known))
-          .ifPresent(workListItem -> all.putIfAbsent(workListItem.place(), workListItem));
+          .ifPresent(workListItem -> all.putIfAbsent(workListItem.sequence(), workListItem));
     }
     return List.copyOf(all.values());
   }
@@ -48,7 +48,7 @@ record AttentionItemSelector(CaseJournalIndex index) {
     return known.entry().effective() || isIneffectiveReferral(attention)
         ? Optional.of(
             new WorkListItem(
-                attention.place(),
+                attention.sequence(),
                 known.entry().metadata().recorded(),
                 !known.entry().effective(),
                 attention.reason().rule()))
@@ -56,16 +56,16 @@ record AttentionItemSelector(CaseJournalIndex index) {
   }
 
   private boolean isIneffectiveReferral(Attention attention) {
-    return entry(attention.place())
-        .filter(known -> !known.entry().effective() && known.what() instanceof ReviewOpened)
+    return entry(attention.sequence())
+        .filter(known -> !known.entry().effective() && known.event() instanceof ReviewOpened)
         .isPresent();
   }
 
-  private boolean referredSince(long place) {
-    return index.reviews().stream().anyMatch(review -> review.opening().place() > place);
+  private boolean referredSince(long sequence) {
+    return index.reviews().stream().anyMatch(review -> review.opening().sequence() > sequence);
   }
 
-  private Optional<KnownEntry> entry(long place) {
-    return index.all().stream().filter(known -> known.place() == place).findFirst();
+  private Optional<KnownEntry> entry(long sequence) {
+    return index.all().stream().filter(known -> known.sequence() == sequence).findFirst();
   }
 }

@@ -107,7 +107,7 @@ record AuditValidator(
   private void requireReady() {
     Stream.concat(
             audit.missing().stream(),
-            review.requestBlockers(audit.rules().returns()).stream().map(Reason::says))
+            review.requestBlockers(audit.rules().returns()).stream().map(Reason::message))
         .forEach(
             message ->
                 result.addViolation(

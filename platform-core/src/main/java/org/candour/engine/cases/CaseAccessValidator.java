@@ -228,7 +228,9 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
         .framework()
         .access()
         .atMost()
-        .map(most -> most.from(new AtInstant(context.proposal().now()), caseFile.calendar()).day())
+        .map(
+            maximum ->
+                maximum.from(new AtInstant(context.proposal().now()), caseFile.calendar()).day())
         .orElseGet(() -> today().plusDays(DEFAULT_MAX_DAYS));
   }
 
@@ -258,7 +260,7 @@ record CaseAccessValidator(CaseContext context, CaseFile caseFile, ValidationRes
                       ? "You cannot decide your own access request."
                       : "Access requests are decided by the business unit"
                           + context.framework().access().answeredBy().stream()
-                              .map(owner -> " or " + owner.said())
+                              .map(owner -> " or " + owner.displayText())
                               .reduce("", String::concat)
                           + ".")
               .withRemedy("Ask them to decide it.");

@@ -110,11 +110,11 @@ public record CaseAssessor(CaseFile caseFile, Instant knownAt, Instant about) {
       List<Attention> findings,
       DisagreementBlocks blocks) {
     Set<Long> open =
-        findings.stream().map(Attention::place).collect(Collectors.toCollection(HashSet::new));
+        findings.stream().map(Attention::sequence).collect(Collectors.toCollection(HashSet::new));
     review.steps().stream()
         .filter(step -> step.step() instanceof Step.Decision)
         .filter(new InvitedReconsideration(review)::of)
-        .forEach(challenged -> challenged.place().ifPresent(open::add));
+        .forEach(challenged -> challenged.sequence().ifPresent(open::add));
     return caseFile
         .frameworks()
         .version(review.version())

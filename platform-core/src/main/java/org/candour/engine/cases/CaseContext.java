@@ -58,7 +58,7 @@ record CaseContext(
       return holdsBeforeReferral(owner);
     }
     List<String> concerned =
-        proposal.what().stream()
+        proposal.events().stream()
             .flatMap(event -> ReviewJournalIndex.reviewOf(event).stream())
             .toList();
     List<ReviewStatus> reviews =
@@ -136,10 +136,10 @@ record CaseContext(
         isBusinessUnit()
             ? "If they have already done it, record it as a past event and enter the date."
             : "Ask "
-                + owner.said()
+                + owner.displayText()
                 + ", or ask the business unit to record it if it has already happened.";
     return Optional.of(
-        Reason.authority("Only " + owner.said() + " can do this: “" + what + "”.")
+        Reason.authority("Only " + owner.displayText() + " can do this: “" + what + "”.")
             .withRule(rule)
             .withRemedy(remedy));
   }
@@ -157,7 +157,7 @@ record CaseContext(
       result.note(
           Optional.empty(),
           "Reported by the business unit, with no record of the meeting at which "
-              + body.said()
+              + body.displayText()
               + " agreed this or of which members agreed.");
       return;
     }
@@ -264,14 +264,14 @@ record CaseContext(
   boolean needsReconsidering(StepStatus step) {
     return step.state() == StepStatus.State.MET
         && (assessment.findings().stream()
-                .anyMatch(f -> step.place().equals(Optional.of(f.place())))
+                .anyMatch(f -> step.sequence().equals(Optional.of(f.sequence())))
             || assessment.reviews().stream()
                 .filter(
                     review ->
                         review
                             .step(step.step().id())
-                            .flatMap(StepStatus::place)
-                            .equals(step.place()))
+                            .flatMap(StepStatus::sequence)
+                            .equals(step.sequence()))
                 .anyMatch(review -> new InvitedReconsideration(review).of(step)));
   }
 
@@ -303,7 +303,7 @@ record CaseContext(
 
   private void checkPrerequisites(StepStatus step, ValidationResult result) {
     Optional<ReviewStatus> review =
-        proposal.what().stream()
+        proposal.events().stream()
             .flatMap(event -> ReviewStepKey.from(event).stream())
             .filter(key -> key.step().equals(step.step().id()))
             .findFirst()
@@ -317,7 +317,7 @@ record CaseContext(
 
   /** Returns the meeting at which a step is taken, if any. */
   private Optional<Sitting> sitting(String step) {
-    return proposal.what().stream()
+    return proposal.events().stream()
         .filter(
             event -> ReviewStepKey.from(event).filter(key -> key.step().equals(step)).isPresent())
         .flatMap(event -> event.basedOnSitting().stream())

@@ -72,7 +72,7 @@ public final class CaseEventValidator {
     }
     Optional<Reason> erased =
         caseFile.journal().stream()
-            .filter(entry -> entry.what() instanceof RetentionEnded)
+            .filter(entry -> entry.event() instanceof RetentionEnded)
             .findFirst()
             .map(RetentionValidator::erased);
     if (erased.isPresent()
@@ -207,18 +207,18 @@ public final class CaseEventValidator {
                           + step.step().name()
                           + "”")
               .orElse("the person who made the referral");
-      Optional<Long> place =
+      Optional<Long> sequence =
           apart.step().isPresent()
-              ? earlier.flatMap(StepStatus::place)
+              ? earlier.flatMap(StepStatus::sequence)
               : caseFile.journal().stream()
                   .filter(
                       entry ->
                           entry.effective()
-                              && entry.what() instanceof ReviewOpened reviewOpened
+                              && entry.event() instanceof ReviewOpened reviewOpened
                               && reviewOpened.review().equals(key.review()))
-                  .map(JournalEntry::place)
+                  .map(JournalEntry::sequence)
                   .findFirst();
-      place
+      sequence
           .flatMap(sequenceNumber -> SeparationOfDuties.entryAt(sequenceNumber, caseFile.journal()))
           .ifPresent(
               entry ->
@@ -228,11 +228,11 @@ public final class CaseEventValidator {
   }
 
   private static Set<PersonId> membersWhoAgreed(JournalEntry taken, CaseFile caseFile) {
-    Optional<ReviewStepKey> step = ReviewStepKey.from(taken.what());
+    Optional<ReviewStepKey> step = ReviewStepKey.from(taken.event());
     return caseFile.journal().stream()
         .filter(
             entry ->
-                entry.what() instanceof Agreed agreed
+                entry.event() instanceof Agreed agreed
                     && agreed.act() == Agreed.Act.ENDORSE
                     && step.equals(Optional.of(new ReviewStepKey(agreed.review(), agreed.step()))))
         .map(entry -> entry.metadata().by().person())

@@ -44,7 +44,7 @@ public record CaseProposalValidator(
     Authority authority =
         Authority.at(proposal.now(), caseFile.frameworks(), caseFile.appointments());
     OverrideContext override = OverrideContext.of(proposal, authority);
-    for (JournalEvent proposed : proposal.what()) {
+    for (JournalEvent proposed : proposal.events()) {
       CaseFile then = asThen(current, proposed);
       Assessment assessment =
           entries.isEmpty() && then.equals(caseFile) ? initialAssessment() : assess(then);
@@ -120,7 +120,7 @@ public record CaseProposalValidator(
   private Optional<Framework> framework(Assessment assessment, JournalEvent event) {
     if (event instanceof Corrected corrected) {
       return caseFile.journal().stream()
-          .filter(e -> e.place() == corrected.place())
+          .filter(e -> e.sequence() == corrected.place())
           .findFirst()
           .flatMap(e -> caseFile.frameworks().version(e.metadata().framework()))
           .or(() -> caseFile.frameworks().on(proposal.happened().day()));

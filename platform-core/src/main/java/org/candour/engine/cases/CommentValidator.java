@@ -39,7 +39,7 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
       result.addViolation(
           Reason.authority(
               "Only "
-                  + document.get().step().owner().said()
+                  + document.get().step().owner().displayText()
                   + " and the business unit can send this draft for comment, or answer comments on it."));
     } else if (event instanceof CommentEvent.DraftCirculated round) {
       validateCirculation(round, documents, document.get());
@@ -145,7 +145,8 @@ record CommentValidator(CaseContext context, CaseFile caseFile, ValidationResult
   private void validateAnswer(CommentEvent.CommentAnswered answer, Comments comments) {
     Optional<Comments.Comment> comment =
         comments.all().stream()
-            .filter(found -> found.entry().place() == answer.comment() && !found.event().nothing())
+            .filter(
+                found -> found.entry().sequence() == answer.comment() && !found.event().nothing())
             .findFirst();
     if (comment.isEmpty()) {
       result.addViolation(Reason.integrity("comment", "That is not a comment on this document."));

@@ -106,7 +106,7 @@ record CommissionValidator(
     if (!context.isBusinessUnit() && (!context.holds(step.owner()) || isReviewer())) {
       result.addViolation(
           Reason.authority(
-              "Only the business unit or " + step.owner().said() + " can " + what + "."));
+              "Only the business unit or " + step.owner().displayText() + " can " + what + "."));
     }
   }
 
@@ -163,7 +163,7 @@ record CommissionValidator(
     // The first appointment also completes the step, which validates these answers itself.
     if (status().state() == StepStatus.State.MET) {
       ReferralValidator.AnswerSetValidator.validate(
-          step.asks(),
+          step.questions(),
           candidate.recorded().answer().orElse(""),
           candidate.answersTo(step, appointed.answers()),
           context.assessment().facts(),
@@ -185,10 +185,10 @@ record CommissionValidator(
           .filter(
               question ->
                   KnownEntry.upTo(Instant.MAX, roles.caseFile().journal()).stream()
-                      .filter(entry -> choosing.place().equals(Optional.of(entry.place())))
+                      .filter(entry -> choosing.sequence().equals(Optional.of(entry.sequence())))
                       .flatMap(
                           entry ->
-                              Stream.ofNullable(entry.what().answers().get(question.field().id())))
+                              Stream.ofNullable(entry.event().answers().get(question.field().id())))
                       .anyMatch(chosen -> !candidate.isNamedBy(chosen)))
           .ifPresent(
               question ->
@@ -196,7 +196,7 @@ record CommissionValidator(
                       Reason.of(
                               question.rule().orElse(choosing.step().rule()),
                               "This is not the candidate chosen by "
-                                  + choosing.step().owner().said()
+                                  + choosing.step().owner().displayText()
                                   + ".")
                           .withRemedy(
                               "Appoint that candidate, or record a new choice under “"
@@ -250,7 +250,7 @@ record CommissionValidator(
   }
 
   private void validateCost(CostRecorded cost) {
-    if (context.proposal().what().stream().noneMatch(ReviewerAppointed.class::isInstance)) {
+    if (context.proposal().events().stream().noneMatch(ReviewerAppointed.class::isInstance)) {
       requireBusinessUnit("record a budget or a cost");
     }
     CostKind kind = cost.costKind();
@@ -267,7 +267,7 @@ record CommissionValidator(
         && (kind != CostKind.INVOICE
             || costs
                 .of(CostKind.COMMITMENT)
-                .noneMatch(line -> line.place() == cost.commitment().get()))) {
+                .noneMatch(line -> line.sequence() == cost.commitment().get()))) {
       result.addViolation(
           Reason.input(
               "commitment",

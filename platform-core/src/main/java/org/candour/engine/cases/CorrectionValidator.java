@@ -48,7 +48,7 @@ final class CorrectionValidator {
       Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Optional<KnownEntry> known =
         KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
-            .filter(k -> k.place() == corrected.place())
+            .filter(k -> k.sequence() == corrected.place())
             .findFirst();
     if (known.isEmpty()) {
       result.addViolation(
@@ -62,8 +62,8 @@ final class CorrectionValidator {
           Reason.integrity("place", "That entry has already been withdrawn.")
               .withRemedy("Add a new entry for what happened."));
     }
-    validateValue(corrected, known.get().what(), context, result);
-    requireEffect(corrected, known.get().what(), result);
+    validateValue(corrected, known.get().event(), context, result);
+    requireEffect(corrected, known.get().event(), result);
   }
 
   private static void requireEffect(
@@ -92,7 +92,7 @@ final class CorrectionValidator {
   private static void mayCorrect(
       JournalEntry entry, CaseContext context, CaseFile caseFile, ValidationResult result) {
     boolean own = entry.metadata().by().person().equals(context.proposal().by().person());
-    if (entry.what() instanceof ScrutinyNoted) {
+    if (entry.event() instanceof ScrutinyNoted) {
       if (!(own && context.isScrutineer())) {
         result.addViolation(
             Reason.authority("Only the scrutineer who wrote this note can correct it.")
@@ -121,7 +121,7 @@ final class CorrectionValidator {
 
   /** An agency's answer belongs to the agency, not to the person who recorded it. */
   private static boolean isFromCallersAgency(JournalEntry entry, CaseContext context) {
-    return entry.what() instanceof StepDone done
+    return entry.event() instanceof StepDone done
         && done.agency().filter(a -> context.holds(new Owner.OfAgency(a, a))).isPresent();
   }
 
@@ -223,14 +223,14 @@ final class CorrectionValidator {
       validateWithdrawal(event, result);
     } else if (corrected.field().equals(Corrected.HAPPENED)) {
       validateEventTime(corrected.answers(), context, result);
-    } else if (asks(event, context).stream()
+    } else if (questions(event, context).stream()
         .anyMatch(a -> a.isDocument() && a.field().id().equals(corrected.field()))) {
       result.addViolation(
           Reason.integrity(
                   "field", "The version of a document that an entry names cannot be changed.")
               .withRemedy("Withdraw the entry and record it again with the correct version."));
     } else if (!event.answers().containsKey(corrected.field())
-        && asks(event, context).stream()
+        && questions(event, context).stream()
             .noneMatch(a -> a.isNewRequirement() && a.field().id().equals(corrected.field()))) {
       result.addViolation(
           Reason.integrity(
@@ -249,7 +249,7 @@ final class CorrectionValidator {
   /** Returns the framework's label for a question or fact, or the id if it is unknown. */
   private static String labelOf(String id, JournalEvent event, CaseContext context) {
     return Stream.concat(
-            asks(event, context).stream().map(PathwayQuestion::field),
+            questions(event, context).stream().map(PathwayQuestion::field),
             context.framework().facts().values().stream())
         .filter(field -> field.id().equals(id))
         .findFirst()
@@ -269,7 +269,7 @@ final class CorrectionValidator {
           .ifPresent(result::addViolation);
       CaseEventValidator.checkNotInFuture(corrected.answers(), context, result);
     } else {
-      asks(event, context).stream()
+      questions(event, context).stream()
           .filter(a -> a.field().id().equals(corrected.field()))
           .forEach(
               a ->
@@ -278,16 +278,16 @@ final class CorrectionValidator {
     }
   }
 
-  private static List<PathwayQuestion> asks(JournalEvent event, CaseContext context) {
+  private static List<PathwayQuestion> questions(JournalEvent event, CaseContext context) {
     if (event instanceof ReviewOpened opened) {
       return Optional.ofNullable(context.framework().reviews().get(opened.type()))
           .map(ReviewType::referral)
-          .map(ReviewType.Referral::asks)
+          .map(ReviewType.Referral::questions)
           .orElse(List.of());
     }
     return ReviewStepKey.from(event)
         .flatMap(key -> step(key, context))
-        .map(Step::asks)
+        .map(Step::questions)
         .orElse(List.of());
   }
 
@@ -333,7 +333,9 @@ final class CorrectionValidator {
       result.addViolation(
           Reason.integrity(
                   "value",
-                  "The date must not be in the future. You entered " + when.get().words() + ".")
+                  "The date must not be in the future. You entered "
+                      + when.get().displayText()
+                      + ".")
               .withRemedy("Enter the date and time it happened."));
     }
   }

@@ -48,7 +48,7 @@ final class DecisionEventValidator {
       ValidationResult result) {
     boolean rests =
         caseFile.journal().stream()
-            .flatMap(e -> e.what().basedOnSitting().stream())
+            .flatMap(e -> e.event().basedOnSitting().stream())
             .anyMatch(
                 s ->
                     s.isOf(

@@ -59,7 +59,7 @@ final class DecisionValidator {
     new StepItemsValidator(context, caseFile, result)
         .validate(decisionMade.review(), step, decisionMade.option());
     ReferralValidator.AnswerSetValidator.validate(
-        step.items().toValidate(step.asks(), decisionMade.answers()),
+        step.items().toValidate(step.questions(), decisionMade.answers()),
         decisionMade.option(),
         decisionMade.answers(),
         context.assessment().facts(),
@@ -67,8 +67,8 @@ final class DecisionValidator {
     decisionMade
         .adopts()
         .ifPresent(
-            place ->
-                validateAdoption(place, decisionMade, decisionMade.option(), caseFile, result));
+            sequence ->
+                validateAdoption(sequence, decisionMade, decisionMade.option(), caseFile, result));
     if (step.owner() instanceof Owner.OfBody body) {
       atMeeting(decisionMade.sitting(), step, body, Optional.empty(), context, result);
     } else {
@@ -197,10 +197,10 @@ final class DecisionValidator {
   }
 
   private static Reason escalatedReason(
-      Step.Decision step, CaseContext context, String says, String remedy) {
+      Step.Decision step, CaseContext context, String message, String remedy) {
     Optional<EscalationPath> ladder =
         step.escalationPath().map(context.framework().escalationPaths()::get);
-    return Reason.of(ladder.map(EscalationPath::rule).orElse(step.rule()), "step", says)
+    return Reason.of(ladder.map(EscalationPath::rule).orElse(step.rule()), "step", message)
         .withRemedy(remedy);
   }
 
@@ -232,11 +232,15 @@ final class DecisionValidator {
 
   /** Only a report without effect can be adopted, and only for the same step and option. */
   static void validateAdoption(
-      long place, JournalEvent event, String option, CaseFile caseFile, ValidationResult result) {
+      long sequence,
+      JournalEvent event,
+      String option,
+      CaseFile caseFile,
+      ValidationResult result) {
     boolean fits =
         caseFile.journal().stream()
-            .filter(e -> e.place() == place && !e.effective())
-            .map(JournalEntry::what)
+            .filter(e -> e.sequence() == sequence && !e.effective())
+            .map(JournalEntry::event)
             .anyMatch(
                 w ->
                     w.getClass() == event.getClass()

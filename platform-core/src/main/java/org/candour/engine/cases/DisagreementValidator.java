@@ -148,9 +148,9 @@ final class DisagreementValidator {
                   "The disagreement on “"
                       + step.name()
                       + "” was escalated on "
-                      + position.since().words()
+                      + position.since().displayText()
                       + ". You entered "
-                      + context.happened().words()
+                      + context.happened().displayText()
                       + ".")
               .withRemedy("Check the date. If the other date is wrong, correct that first."));
     }

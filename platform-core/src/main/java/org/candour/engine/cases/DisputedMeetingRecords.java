@@ -19,7 +19,7 @@ import org.candour.engine.validation.KnownEntry;
 record DisputedMeetingRecords(List<KnownEntry> all) {
   Stream<Attention> all(Predicate<KnownEntry> doneSince) {
     return all.stream()
-        .filter(known -> known.what().basedOnSitting().isPresent() && !known.withdrawn())
+        .filter(known -> known.event().basedOnSitting().isPresent() && !known.withdrawn())
         .flatMap(
             known ->
                 Stream.concat(
@@ -28,7 +28,7 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
                             : Stream.empty(),
                         objections(known))
                     .filter(reason -> !known.awaitsConfirmation() || !doneSince.test(known))
-                    .map(reason -> new Attention(known.place(), reason)));
+                    .map(reason -> new Attention(known.sequence(), reason)));
   }
 
   private static Reason awaitingConfirmation() {
@@ -46,8 +46,8 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
         .filter(KnownEntry::isActive)
         .forEach(
             k -> {
-              if (k.what() instanceof RecordAnswered recordAnswered
-                  && recordAnswered.place() == known.place()) {
+              if (k.event() instanceof RecordAnswered recordAnswered
+                  && recordAnswered.place() == known.sequence()) {
                 last.put(k.entry().metadata().by().person(), recordAnswered.answer());
               }
             });
@@ -60,7 +60,7 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
       return Stream.empty();
     }
     String who = people == 1 ? "One person" : people + " people";
-    String says =
+    String message =
         who
             + " recorded as attending this meeting "
             + (people == 1 ? "says" : "say")
@@ -68,7 +68,7 @@ record DisputedMeetingRecords(List<KnownEntry> all) {
                 ? " that they did not attend."
                 : " that they voted differently.");
     return Stream.of(
-        Reason.integrity("entry", says)
+        Reason.integrity("entry", message)
             .withRemedy("Check with them, then correct the attendance or the decision."));
   }
 }

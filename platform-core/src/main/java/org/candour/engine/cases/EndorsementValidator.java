@@ -116,7 +116,7 @@ final class EndorsementValidator {
             option ->
                 validateSubstitution(option, endorsementGiven.review(), step, context, result));
     ReferralValidator.AnswerSetValidator.validate(
-        step.asks(),
+        step.questions(),
         endorsementGiven.outcome(),
         endorsementGiven.answers(),
         context.assessment().facts(),

@@ -119,12 +119,12 @@ record EscalationValidator(
             "“"
                 + name()
                 + "” is with "
-                + owner.said()
+                + owner.displayText()
                 + ", which can only escalate it at a meeting.")
         .withRule(at.path().rule())
         .withRemedy(
             "Record on the agenda item at a meeting of "
-                + owner.said()
+                + owner.displayText()
                 + " that there was no agreement.");
   }
 
@@ -133,10 +133,10 @@ record EscalationValidator(
             "“"
                 + name()
                 + "” can only be escalated by "
-                + owner.said()
+                + owner.displayText()
                 + " or by those who disagree.")
         .withRule(at.path().rule())
-        .withRemedy("Ask " + owner.said() + " to escalate it.");
+        .withRemedy("Ask " + owner.displayText() + " to escalate it.");
   }
 
   private boolean stillHasTime(StepDeadline due) {
@@ -147,7 +147,7 @@ record EscalationValidator(
     return Reason.of(
             at.path().rule(),
             "rung",
-            owner.name() + " still has time to settle “" + name() + "”. " + due.says())
+            owner.name() + " still has time to settle “" + name() + "”. " + due.message())
         .withRemedy("Wait until then, or ask " + owner.name() + " to escalate it.");
   }
 }

@@ -81,15 +81,15 @@ record EventOrderValidator(ReviewStatus review) {
       Corrected corrected, CaseContext context, CaseFile caseFile, ValidationResult result) {
     Optional<EventTime> when =
         Optional.ofNullable(corrected.answers().get(Corrected.HAPPENED)).flatMap(v -> v.moment());
-    Optional<JournalEvent> what =
+    Optional<JournalEvent> event =
         KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
-            .filter(k -> k.place() == corrected.place() && k.isActive())
-            .map(KnownEntry::what)
+            .filter(k -> k.sequence() == corrected.place() && k.isActive())
+            .map(KnownEntry::event)
             .findFirst();
-    if (!corrected.field().equals(Corrected.HAPPENED) || when.isEmpty() || what.isEmpty()) {
+    if (!corrected.field().equals(Corrected.HAPPENED) || when.isEmpty() || event.isEmpty()) {
       return;
     }
-    if (what.get() instanceof ReviewEvent.ReviewOpened opened) {
+    if (event.get() instanceof ReviewEvent.ReviewOpened opened) {
       Assessment assessment = context.assessment();
       boolean first =
           assessment.reviews().stream().findFirst().equals(assessment.review(opened.review()));
@@ -97,15 +97,15 @@ record EventOrderValidator(ReviewStatus review) {
               assessment.review(opened.review()).stream(),
               first ? assessment.itself().stream() : Stream.empty())
           .forEach(r -> result.addViolation(new EventOrderValidator(r).referralAfter(when.get())));
-    } else if (!(what.get() instanceof Extended)) {
-      ReviewStepKey.from(what.get())
+    } else if (!(event.get() instanceof Extended)) {
+      ReviewStepKey.from(event.get())
           .flatMap(key -> in(context, key))
           .ifPresent(
               at -> {
                 result.addViolation(
                     at.order().tooEarly(at.step().step(), when.get(), Corrected.HAPPENED));
                 result.addViolation(at.order().tooLate(at.step(), corrected.place(), when.get()));
-                if (completesStep(what.get())) {
+                if (completesStep(event.get())) {
                   new StepTimingValidator(context.framework(), at.step(), result)
                       .checkCorrected(when.get());
                 }
@@ -140,9 +140,9 @@ record EventOrderValidator(ReviewStatus review) {
                             + "” cannot be before "
                             + event.name()
                             + ", which was on "
-                            + event.when().words()
+                            + event.when().displayText()
                             + ". You entered "
-                            + when.words()
+                            + when.displayText()
                             + ".")
                     .withRemedy("Check the date. If the other date is wrong, correct that first."))
         .toList();
@@ -204,8 +204,8 @@ record EventOrderValidator(ReviewStatus review) {
    * Only the entry that currently completes a step has dependants; earlier entries for that step do
    * not.
    */
-  private List<Reason> tooLate(StepStatus step, long place, EventTime when) {
-    return step.place().filter(sequenceNumber -> sequenceNumber == place).isEmpty()
+  private List<Reason> tooLate(StepStatus step, long sequence, EventTime when) {
+    return step.sequence().filter(sequenceNumber -> sequenceNumber == sequence).isEmpty()
         ? List.of()
         : later(
             quoted(step),
@@ -228,9 +228,9 @@ record EventOrderValidator(ReviewStatus review) {
                             + " cannot be after "
                             + quoted(s)
                             + ", which follows it and was on "
-                            + s.met().map(EventTime::words).orElse("")
+                            + s.met().map(EventTime::displayText).orElse("")
                             + ". You entered "
-                            + when.words()
+                            + when.displayText()
                             + ".")
                     .withRemedy("Check the date. If the other date is wrong, correct that first."))
         .toList();

@@ -127,7 +127,7 @@ final class ExtensionValidator {
                     "until",
                     LondonTime.format(extended.until())
                         + " was already in the past on "
-                        + context.happened().words()
+                        + context.happened().displayText()
                         + ".")
                 .withRemedy("Enter a later date."))
         : Optional.empty();
@@ -270,19 +270,19 @@ final class ExtensionValidator {
 
   private static Reason tooFar(
       TimeLimit.Extension extension, StepStatus status, Optional<DeadlineCalculation> first) {
-    TimeLimit.Extension most = extension.chain().reduce((a, b) -> b).orElseThrow();
-    String says =
+    TimeLimit.Extension maximum = extension.chain().reduce((a, b) -> b).orElseThrow();
+    String message =
         first
             .map(
                 f ->
                     "“"
                         + status.step().name()
                         + "” cannot be extended that far. The longest extension allowed is "
-                        + upTo(most, f)
+                        + upTo(maximum, f)
                         + ".")
             .orElse(
                 "“" + status.step().name() + "” has no due date yet, so it cannot be extended.");
-    return Reason.of(most.rule().at(Enforcement.REFUSE), "until", says)
+    return Reason.of(maximum.rule().at(Enforcement.REFUSE), "until", message)
         .withRemedy(
             first.isPresent()
                 ? "Enter an earlier date. If you miss it, you can still complete the"
@@ -297,7 +297,7 @@ final class ExtensionValidator {
       CaseContext context) {
     String who = enough.stream().map(TimeLimit.Extension::who).collect(Collectors.joining(" or "));
     boolean mayGrantLess = all.stream().flatMap(e -> e.by().stream()).anyMatch(context::holds);
-    String says =
+    String message =
         mayGrantLess
             ? "This is a longer extension than you can give. Only "
                 + who
@@ -309,7 +309,7 @@ final class ExtensionValidator {
             .flatMap(e -> first.map(f -> " You can give " + upTo(e, f) + ".").stream())
             .collect(Collectors.joining());
     return Optional.of(
-        Reason.authority(says + most)
+        Reason.authority(message + most)
             .withRule(enough.get(0).rule())
             .withRemedy(
                 "Ask "
@@ -322,10 +322,10 @@ final class ExtensionValidator {
     return extension
         .ceiling()
         .map(
-            most ->
-                most.words()
+            maximum ->
+                maximum.displayText()
                     + " in total, until "
-                    + first.extendedBy(most).date()
+                    + first.extendedBy(maximum).date()
                     + ": it was originally due on "
                     + first.date())
         .orElse("any extension");

@@ -98,10 +98,10 @@ public final class FactDateOrderValidator {
       Corrected corrected, CaseContext context, CaseFile caseFile) {
     return context.framework().facts().containsKey(corrected.field())
         && KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
-            .filter(known -> known.isActive() && !(known.what() instanceof Corrected))
-            .filter(known -> known.what().answers().containsKey(corrected.field()))
+            .filter(known -> known.isActive() && !(known.event() instanceof Corrected))
+            .filter(known -> known.event().answers().containsKey(corrected.field()))
             .reduce((earlier, later) -> later)
-            .filter(last -> last.place() == corrected.place())
+            .filter(last -> last.sequence() == corrected.place())
             .isPresent();
   }
 }

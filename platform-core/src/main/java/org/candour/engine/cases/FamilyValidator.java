@@ -28,7 +28,7 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
 
   static void validate(
       FamilyEvent event, CaseContext context, CaseFile caseFile, ValidationResult result) {
-    boolean atReferral = context.proposal().what().get(0) instanceof ReviewEvent.CaseOpened;
+    boolean atReferral = context.proposal().events().get(0) instanceof ReviewEvent.CaseOpened;
     if (!atReferral && !context.isBusinessUnit()) {
       result.addViolation(
           Reason.authority("Only the business unit can change the family’s details.")
@@ -116,7 +116,7 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
   private void requireRelationship(FamilyMember relative, String relationship, String to) {
     Value other = relative.details().get(to);
     if (other != null
-        && !other.words().equals(Family.SUBJECT)
+        && !other.displayText().equals(Family.SUBJECT)
         && !relative.details().containsKey(relationship)) {
       refuse(relationship, "Select how they are related to the person you chose.");
     }
@@ -132,7 +132,7 @@ record FamilyValidator(CaseContext context, Family family, ValidationResult resu
           "The date of birth must be today or in the past. If it is a due date, select “Unborn”.");
     }
     Value status = relative.details().get(FamilyFields.STATUS);
-    if (died.isPresent() && status != null && !status.words().equals(FamilyFields.DIED)) {
+    if (died.isPresent() && status != null && !status.displayText().equals(FamilyFields.DIED)) {
       refuse(FamilyFields.DIED_ON, "Select “Died”, or remove the date of death.");
     } else if (died.filter(today::isBefore).isPresent()) {
       refuse(FamilyFields.DIED_ON, "The date of death must be today or in the past.");

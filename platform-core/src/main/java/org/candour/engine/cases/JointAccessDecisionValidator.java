@@ -78,10 +78,10 @@ record JointAccessDecisionValidator(
             .filter(KnownEntry::isActive)
             .toList();
     for (KnownEntry entry : known) {
-      if (entry.what() instanceof AnswerAgreed answerAgreed
+      if (entry.event() instanceof AnswerAgreed answerAgreed
           && answerAgreed.person().equals(answer.person())) {
         last.put(entry.entry().metadata().by().person(), answerAgreed);
-      } else if (resetsAgreements(entry.what())) {
+      } else if (resetsAgreements(entry.event())) {
         last.clear();
       }
     }

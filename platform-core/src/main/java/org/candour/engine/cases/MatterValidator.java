@@ -48,7 +48,8 @@ final class MatterValidator {
     List<Owner> by = type.referral().by();
     if (!context.isBusinessUnit() && by.stream().noneMatch(context::holdsBeforeReferral)) {
       List<String> who =
-          Stream.concat(by.stream().map(Owner::said), Stream.of("the business unit")).toList();
+          Stream.concat(by.stream().map(Owner::displayText), Stream.of("the business unit"))
+              .toList();
       result.addViolation(
           Reason.authority("“" + type.name() + "” can only be opened by " + Sentence.or(who) + ".")
               .withRule(type.referral().rule())

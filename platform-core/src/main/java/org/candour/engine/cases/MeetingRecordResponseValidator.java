@@ -26,8 +26,8 @@ record MeetingRecordResponseValidator(
   void validate() {
     List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
     Optional<KnownEntry> entry =
-        known.stream().filter(k -> k.place() == it.place() && !k.withdrawn()).findFirst();
-    Optional<Sitting> sitting = entry.flatMap(k -> k.what().basedOnSitting());
+        known.stream().filter(k -> k.sequence() == it.place() && !k.withdrawn()).findFirst();
+    Optional<Sitting> sitting = entry.flatMap(k -> k.event().basedOnSitting());
     if (context.reported()) {
       result.addViolation(Reason.integrity("basis", "You cannot record this for another person."));
     }
@@ -62,9 +62,9 @@ record MeetingRecordResponseValidator(
         .filter(k -> k.isActive() && k.entry().metadata().by().person().equals(person()))
         .filter(
             k ->
-                k.what() instanceof RecordAnswered recordAnswered
+                k.event() instanceof RecordAnswered recordAnswered
                     && recordAnswered.place() == it.place())
-        .map(k -> ((RecordAnswered) k.what()).answer())
+        .map(k -> ((RecordAnswered) k.event()).answer())
         .reduce((a, b) -> b);
   }
 
@@ -98,7 +98,7 @@ record MeetingRecordResponseValidator(
   }
 
   private Optional<StepStatus> step(KnownEntry entry) {
-    return ReviewStepKey.from(entry.what())
+    return ReviewStepKey.from(entry.event())
         .flatMap(key -> context.assessment().review(key.review()).flatMap(r -> r.step(key.step())));
   }
 
@@ -106,7 +106,7 @@ record MeetingRecordResponseValidator(
   private void stillOpen(KnownEntry entry) {
     step(entry)
         .filter(step -> step.state() == StepStatus.State.MET)
-        .filter(step -> step.place().filter(place -> place > entry.place()).isPresent())
+        .filter(step -> step.sequence().filter(sequence -> sequence > entry.sequence()).isPresent())
         .ifPresent(step -> result.addViolation(DecisionValidator.alreadyDecided(step)));
   }
 

@@ -55,7 +55,7 @@ record MemberConsensusValidator(
         new QuorumRules(constitution).evaluate(sitting, context.assessment().facts());
     if (quorum.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
       result.addViolation(
-          of(constitution.quorumRule(), notEnough() + " " + quorum.verdict().says()));
+          of(constitution.quorumRule(), notEnough() + " " + quorum.verdict().message()));
     } else if (quorum.verdict().state() == QuorumVerdict.State.NOT_SET
         && !allFilledSeatsAgreed(sitting)) {
       result.addViolation(
@@ -81,7 +81,7 @@ record MemberConsensusValidator(
                     business,
                     context.assessment().facts()));
     if (votes.state() == VoteVerdict.State.NOT_CARRIED) {
-      result.addViolation(of(constitution.votingRule(), notEnough() + " " + votes.says()));
+      result.addViolation(of(constitution.votingRule(), notEnough() + " " + votes.message()));
     } else {
       List<String> seats = sitting.present().stream().map(Attendee::shownAs).distinct().toList();
       result.note(
@@ -90,12 +90,14 @@ record MemberConsensusValidator(
   }
 
   private String notEnough() {
-    return "This needs the agreement of " + body.said() + ", and not enough members have agreed.";
+    return "This needs the agreement of "
+        + body.displayText()
+        + ", and not enough members have agreed.";
   }
 
   /** Always refuses, whatever the rule's enforcement level: one member cannot act for a body. */
-  private Reason of(Optional<Rule> foundRule, String says) {
-    return Reason.of(foundRule.orElse(rule).at(Enforcement.REFUSE), "attendance", says)
+  private Reason of(Optional<Rule> foundRule, String message) {
+    return Reason.of(foundRule.orElse(rule).at(Enforcement.REFUSE), "attendance", message)
         .withRemedy(
             "Ask each member to agree, or hold a meeting. If the group has already agreed,"
                 + " the business unit can record it as a past event.");
@@ -154,9 +156,9 @@ record MemberConsensusValidator(
    *
    * @param since only agreements after this sequence number count
    */
-  static Set<PersonId> to(Agreed what, long since, CaseContext context, CaseFile caseFile) {
-    return latestAgreements(what, since, context, caseFile).entrySet().stream()
-        .filter(agreement -> isSame(agreement.getValue(), what))
+  static Set<PersonId> to(Agreed event, long since, CaseContext context, CaseFile caseFile) {
+    return latestAgreements(event, since, context, caseFile).entrySet().stream()
+        .filter(agreement -> isSame(agreement.getValue(), event))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
@@ -169,10 +171,10 @@ record MemberConsensusValidator(
       Agreed asked, long since, CaseContext context, CaseFile caseFile) {
     Map<PersonId, Agreed> last = new HashMap<>();
     KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal()).stream()
-        .filter(known -> known.isActive() && known.place() > since)
+        .filter(known -> known.isActive() && known.sequence() > since)
         .forEach(
             known -> {
-              if (known.what() instanceof Agreed agreed && isAbout(agreed, asked)) {
+              if (known.event() instanceof Agreed agreed && isAbout(agreed, asked)) {
                 last.put(known.entry().metadata().by().person(), agreed);
               }
             });

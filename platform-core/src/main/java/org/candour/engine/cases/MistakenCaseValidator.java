@@ -98,14 +98,14 @@ final class MistakenCaseValidator {
     Rule rule = step.step().rule();
     Rule asked =
         new Rule(
-            rule.id(), rule.says(), Enforcement.REFUSE_UNLESS_REASON, rule.cites(), rule.assumed());
+            rule.id(), rule.text(), Enforcement.REFUSE_UNLESS_REASON, rule.cites(), rule.assumed());
     Optional<String> came = step.outcomeLabel().map(": "::concat);
     return Reason.of(
             asked,
             "“"
                 + step.step().name()
                 + "” was decided in this case on "
-                + step.met().map(EventTime::words).orElse("an earlier date")
+                + step.met().map(EventTime::displayText).orElse("an earlier date")
                 + came.orElse("")
                 + ". Other people may be relying on that decision.")
         .withRemedy("If the decision belongs to another case, record it there first.");

@@ -42,7 +42,7 @@ final class NoticeValidator {
         context.framework(),
         context.authority(),
         new Proposal(
-            proposal.what(),
+            proposal.events(),
             proposal.happened(),
             proposal.now(),
             proposal.by(),

@@ -59,7 +59,7 @@ final class ObligationValidator {
           Commission.UNNAMED);
     }
     ReferralValidator.AnswerSetValidator.validate(
-        step.items().toValidate(step.asks(), stepDone.answers()),
+        step.items().toValidate(step.questions(), stepDone.answers()),
         stepDone.answer().orElse(""),
         stepDone.answers(),
         context.assessment().facts(),
@@ -145,7 +145,7 @@ final class ObligationValidator {
     return step.owner() instanceof Owner.EachInvolvedAgency
         ? not.withRemedy("Add the agency to the review first.")
         : not.withRule(step.rule())
-            .withRemedy("Only " + step.owner().said() + " can send this return.");
+            .withRemedy("Only " + step.owner().displayText() + " can send this return.");
   }
 
   private static Reason notByAgency(Step step) {
@@ -173,11 +173,11 @@ final class ObligationValidator {
 
   private static boolean isImplied(StepStatus status, CaseFile caseFile) {
     return caseFile.journal().stream()
-        .filter(e -> status.place().filter(place -> place == e.place()).isPresent())
+        .filter(e -> status.sequence().filter(sequence -> sequence == e.sequence()).isPresent())
         .anyMatch(
             e ->
-                e.what() instanceof ReviewOpened
-                    || e.what() instanceof ProgressEvent.SittingPlanned);
+                e.event() instanceof ReviewOpened
+                    || e.event() instanceof ProgressEvent.SittingPlanned);
   }
 
   static void validateAnswer(
@@ -188,11 +188,11 @@ final class ObligationValidator {
             .map(a -> step.answers().stream().anyMatch(o -> o.id().equals(a)))
             .orElse(step.answers().isEmpty());
     if (!known) {
-      String says =
+      String message =
           step.answers().isEmpty()
               ? "“" + step.name() + "” has no options to select."
               : "Select one of: " + options + ".";
-      result.addViolation(Reason.input("answer", says));
+      result.addViolation(Reason.input("answer", message));
     }
   }
 

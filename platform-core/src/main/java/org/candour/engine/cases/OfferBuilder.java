@@ -131,7 +131,7 @@ record OfferBuilder(
   }
 
   private boolean needsReconsidering(StepStatus status) {
-    return status.place().map(needsReconsidering::contains).orElse(false);
+    return status.sequence().map(needsReconsidering::contains).orElse(false);
   }
 
   /** The label of a decision that was sent back names the endorsement it must respond to. */
@@ -160,12 +160,12 @@ record OfferBuilder(
                   status,
                   "Record a disagreement: " + decision.name(),
                   List.of())
-              .withoutAsks());
+              .withoutQuestions());
     }
   }
 
   private Offer meeting(StepStatus status, String name) {
-    return offer(Act.PLAN_MEETING, status, "Book a meeting: " + name, List.of()).withoutAsks();
+    return offer(Act.PLAN_MEETING, status, "Book a meeting: " + name, List.of()).withoutQuestions();
   }
 
   private Offer offer(Act act, StepStatus status, String label, List<Offer.Choice> options) {
@@ -214,10 +214,10 @@ record OfferBuilder(
   }
 
   private List<PathwayQuestion> applicableQuestions(Step step) {
-    if (step.asks().isEmpty()) {
+    if (step.questions().isEmpty()) {
       return List.of();
     }
-    return step.asks().stream()
+    return step.questions().stream()
         .filter(step.items()::shows)
         .filter(a -> a.onlyWhen().map(c -> c.evaluate(facts).answer() == Answer.YES).orElse(true))
         .toList();
@@ -247,8 +247,8 @@ record OfferBuilder(
   /** A body settles at a meeting, which has to be scheduled first. */
   private void settle(
       StepStatus status, Step.Decision decision, String begins, List<Offer> offers) {
-    Optional<Owner> who = status.takenBy(facts);
-    if (who.orElse(null) instanceof Owner.OfBody body) {
+    Optional<Owner> recipient = status.takenBy(facts);
+    if (recipient.orElse(null) instanceof Owner.OfBody body) {
       offers.add(
           new Offer(
               Act.PLAN_MEETING,
@@ -263,9 +263,10 @@ record OfferBuilder(
             Act.SETTLE_DISAGREEMENT,
             decision.id(),
             begins
-                + who.map(owner -> ": with " + owner.name())
+                + recipient
+                    .map(owner -> ": with " + owner.name())
                     .orElse(": decision maker not yet known"),
-            who.isPresent() ? List.of() : List.of(levelOwnerUnknown(status, decision)),
+            recipient.isPresent() ? List.of() : List.of(levelOwnerUnknown(status, decision)),
             new DecisionOptions(facts).of(decision),
             applicableQuestions(decision)));
   }
@@ -323,7 +324,7 @@ record OfferBuilder(
                           List.of(
                               new Offer.Choice(
                                   limit.rule().id().value(),
-                                  limit.rule().says(),
+                                  limit.rule().text(),
                                   List.of(),
                                   Optional.empty())),
                           List.of())));

@@ -41,7 +41,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
     SupersededEntryCheck since = new SupersededEntryCheck(index.all());
     for (KnownEntry known : index.all()) {
       if (!known.hasEffect() && !known.withdrawn() && !since.isSuperseded(known)) {
-        breaches(known).forEach(r -> found.add(new Attention(known.place(), r)));
+        breaches(known).forEach(r -> found.add(new Attention(known.sequence(), r)));
       }
     }
     new DisputedMeetingRecords(index.all()).all(since::isSuperseded).forEach(found::add);
@@ -85,22 +85,22 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
       StepStatus status,
       StepPrerequisites prerequisites,
       List<Attention> found) {
-    long place = status.place().orElse(0L);
+    long sequence = status.sequence().orElse(0L);
     status
         .outcome()
         .flatMap(step::option)
         .filter(o -> !readsErased(o) && !DecisionOptions.onlyWarns(step, o))
         .flatMap(o -> new DecisionOptions(index.facts()).unavailableReason(step, o))
-        .ifPresent(r -> found.add(new Attention(place, notValidNow(r))));
+        .ifPresent(r -> found.add(new Attention(sequence, notValidNow(r))));
     prerequisites.to(step).first().stream()
         .filter(first -> SkippedPrerequisites.skippable(first).isEmpty())
         .forEach(
             first ->
                 found.add(
                     new Attention(
-                        place, notValidNow(StepReader.prerequisiteMissing(step, first)))));
+                        sequence, notValidNow(StepReader.prerequisiteMissing(step, first)))));
     index.all().stream()
-        .filter(k -> k.place() == place)
+        .filter(k -> k.sequence() == sequence)
         .findFirst()
         .ifPresent(k -> recheckMeeting(framework, status, k, found));
   }
@@ -116,7 +116,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
    */
   private void recheckMeeting(
       Framework framework, StepStatus status, KnownEntry decision, List<Attention> found) {
-    Optional<Sitting> rests = decision.what().basedOnSitting();
+    Optional<Sitting> rests = decision.event().basedOnSitting();
     Optional<Owner.OfBody> body = body(status, decision, index.facts());
     if (rests.isPresent() && body.isPresent()) {
       ValidationResult result = new ValidationResult();
@@ -131,13 +131,13 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
           .validate(Optional.of(CorrectedSitting.of(decision, rests.get(), index.all())));
       result.refusals(OverrideContext.anonymous(Optional.empty())).stream()
           .map(OpenFindings::notValidNow)
-          .forEach(r -> found.add(new Attention(decision.place(), r)));
+          .forEach(r -> found.add(new Attention(decision.sequence(), r)));
     }
   }
 
   /** Returns the body that took the decision at a meeting, if any. */
   static Optional<Owner.OfBody> body(StepStatus status, KnownEntry decision, Facts facts) {
-    return decision.what().basedOnSitting().isPresent()
+    return decision.event().basedOnSitting().isPresent()
             && status.takenBy(facts).orElse(null) instanceof Owner.OfBody body
         ? Optional.of(body)
         : Optional.empty();
@@ -148,7 +148,7 @@ record OpenFindings(CaseFile caseFile, CaseJournalIndex index, List<ReviewStatus
         reason.kind(),
         "This decision remains in effect, but it would not have been valid on the"
             + " information now recorded. "
-            + reason.says(),
+            + reason.message(),
         Optional.of("Review the decision, and record a new one if it needs to change."),
         reason.rule(),
         reason.field());

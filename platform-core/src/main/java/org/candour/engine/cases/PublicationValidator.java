@@ -71,7 +71,7 @@ record PublicationValidator(
     } else if (target.get().step().state() == StepStatus.State.NOT_ASKED) {
       Reason reason = context.notRequiredReason(target.get().step());
       result.addViolation(
-          Reason.integrity("step", "This review is not to be published. " + reason.says())
+          Reason.integrity("step", "This review is not to be published. " + reason.message())
               .withRule(reason.rule().orElse(target.get().step().step().rule())));
     } else {
       validateDraft(event, target.get());
@@ -122,7 +122,7 @@ record PublicationValidator(
       result.addViolation(
           Reason.authority(
               "Only the business unit"
-                  + owner.map(found -> " and " + found.said()).orElse("")
+                  + owner.map(found -> " and " + found.displayText()).orElse("")
                   + " can do this."));
     }
   }
@@ -306,7 +306,7 @@ record PublicationValidator(
       result.note(
           rules.filter(found -> early.isPresent()).map(PublicationRules::rule),
           "Withdrawn urgently."
-              + early.map(says -> " " + says.replace("must", "was to")).orElse(""));
+              + early.map(message -> " " + message.replace("must", "was to")).orElse(""));
     } else if (early.isPresent()) {
       result.addViolation(
           Reason.of(rules.orElseThrow().rule(), "urgent", early.get())
@@ -356,8 +356,8 @@ record PublicationValidator(
     if (earliest.isEmpty()) {
       return;
     }
-    String says = "It must stay public until " + LondonTime.format(earliest.get()) + ".";
-    step.asks().stream()
+    String message = "It must stay public until " + LondonTime.format(earliest.get()) + ".";
+    step.questions().stream()
         .filter(question -> question.prefill().equals(Optional.of(Prefill.EARLIEST_REMOVAL)))
         .map(question -> question.field().id())
         .filter(
@@ -370,8 +370,9 @@ record PublicationValidator(
         .forEach(
             id ->
                 result.addNewRequirement(
-                    Reason.of(rules.rule(), id, says).withRemedy("Enter that date or a later one."),
-                    "Recorded with an end date that is too early. " + says));
+                    Reason.of(rules.rule(), id, message)
+                        .withRemedy("Enter that date or a later one."),
+                    "Recorded with an end date that is too early. " + message));
   }
 
   /** A case is not erased until the business unit has decided what happens to each release. */
@@ -399,7 +400,7 @@ record PublicationValidator(
           .live()
           .ifPresent(
               edition -> {
-                published.add(edition.entry().place());
+                published.add(edition.entry().sequence());
                 published.add(edition.content().number());
                 published.addAll(edition.content().event().files());
               });

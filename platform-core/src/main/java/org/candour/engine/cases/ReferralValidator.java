@@ -54,7 +54,11 @@ public final class ReferralValidator {
         new DisagreementBlocks(context.assessment().reviews(), context.assessment().facts())
             .against(type.id(), type.name()));
     AnswerSetValidator.validate(
-        type.referral().asks(), "", reviewOpened.answers(), context.assessment().facts(), result);
+        type.referral().questions(),
+        "",
+        reviewOpened.answers(),
+        context.assessment().facts(),
+        result);
     ReviewStatus.tests(type, context.assessment().facts())
         .forEach(t -> result.recordFinding(t.test().rule(), t.finding()));
   }
@@ -122,11 +126,11 @@ public final class ReferralValidator {
   }
 
   private static Reason notApplicable(ReviewType type, Finding finding) {
-    String says =
+    String message =
         finding.answer() == Answer.NO
             ? "“" + type.name() + "” is not for this case, because " + finding.why() + "."
             : "“" + type.name() + "” cannot be chosen while " + finding.why() + ".";
-    return Reason.of(type.rule(), "type", says)
+    return Reason.of(type.rule(), "type", message)
         .withRemedy(
             type.otherwise()
                 .filter(where -> finding.answer() == Answer.NO)
@@ -138,12 +142,12 @@ public final class ReferralValidator {
     private AnswerSetValidator() {}
 
     static void validate(
-        java.util.List<PathwayQuestion> asks,
+        java.util.List<PathwayQuestion> questions,
         String option,
         Map<String, org.candour.domain.criteria.Value> answers,
         org.candour.domain.criteria.Facts facts,
         ValidationResult result) {
-      asks.stream()
+      questions.stream()
           .filter(a -> a.applies(option, facts))
           .forEach(
               a ->
@@ -157,7 +161,7 @@ public final class ReferralValidator {
                               result.addViolation(reason);
                             }
                           }));
-      Set<String> known = asks.stream().map(a -> a.field().id()).collect(Collectors.toSet());
+      Set<String> known = questions.stream().map(a -> a.field().id()).collect(Collectors.toSet());
       answers.keySet().stream()
           .filter(id -> !known.contains(id) && !id.equals(WHY))
           .forEach(id -> result.addViolation(notAsked(id, known)));

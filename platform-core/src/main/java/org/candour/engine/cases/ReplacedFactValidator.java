@@ -50,7 +50,7 @@ final class ReplacedFactValidator {
                   fact.id(), "“" + fact.label() + "” has been recorded, so the answer must be yes.")
               .withRemedy("If the earlier entry is wrong, ask the business unit to correct it."));
     } else if (undone
-        || context.proposal().what().stream().anyMatch(ReviewOpened.class::isInstance)) {
+        || context.proposal().events().stream().anyMatch(ReviewOpened.class::isInstance)) {
       result.note(Optional.empty(), "This replaced the earlier answer to “" + fact.label() + "”.");
     }
   }

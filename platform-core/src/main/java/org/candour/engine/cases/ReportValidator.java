@@ -81,7 +81,7 @@ record ReportValidator(
     if (status.state() == ReportStatus.State.SIGNED_OFF) {
       result.addViolation(
           Reason.integrity("submission", "This report has already been signed off."));
-    } else if (status.fixedVersion().filter(entry -> entry.place() == submission).isEmpty()) {
+    } else if (status.fixedVersion().filter(entry -> entry.sequence() == submission).isEmpty()) {
       result.addViolation(
           Reason.integrity("submission", "The report has changed since you opened it.")
               .withRemedy("Read the latest version before you sign it off."));

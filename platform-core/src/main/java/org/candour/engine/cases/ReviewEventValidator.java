@@ -37,7 +37,7 @@ final class ReviewEventValidator {
     }
     // The policy says who opens a matter, and may name the scrutineer.
     boolean matter =
-        context.proposal().what().stream()
+        context.proposal().events().stream()
             .anyMatch(
                 event ->
                     event instanceof ReviewOpened opened
@@ -72,7 +72,7 @@ final class ReviewEventValidator {
   static void requireReaderOfFacts(
       JournalEvent event, CaseContext context, Readership readership, ValidationResult result) {
     if (event instanceof ReviewEvent.FactsRecorded
-        && context.proposal().what().size() == 1
+        && context.proposal().events().size() == 1
         && context.mayRecordContent()
         && !context.isBusinessUnit()
         && !readership.readsCase(

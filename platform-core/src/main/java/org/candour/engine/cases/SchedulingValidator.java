@@ -196,7 +196,7 @@ final class SchedulingValidator {
         caseFile.journal().stream()
             .anyMatch(
                 e ->
-                    e.what() instanceof SittingPlanned plan
+                    e.event() instanceof SittingPlanned plan
                         && plan.meeting().equals(sittingCalledOff.meeting())
                         && plan.item().equals(sittingCalledOff.item()));
     if (!planned) {

@@ -59,7 +59,7 @@ public final class ScrutinyValidator {
     }
     List<KnownEntry> known = KnownEntry.upTo(context.assessment().knownAt(), caseFile.journal());
     Optional<KnownEntry> challenge =
-        known.stream().filter(k -> k.place() == challengeAnswered.place()).findFirst();
+        known.stream().filter(k -> k.sequence() == challengeAnswered.place()).findFirst();
     if (challenge.filter(ScrutinyValidator::isChallenge).isEmpty()) {
       result.addViolation(
           Reason.integrity("place", "That challenge is not part of this case.")
@@ -108,8 +108,8 @@ public final class ScrutinyValidator {
             .filter(
                 k ->
                     valuesErased.erased().stream()
-                        .anyMatch(erasure -> erasure.place() == k.place()))
-            .anyMatch(k -> isChallenge(k) && !isAnswered(k.place(), known));
+                        .anyMatch(erasure -> erasure.place() == k.sequence()))
+            .anyMatch(k -> isChallenge(k) && !isAnswered(k.sequence(), known));
     if (open) {
       result.addViolation(
           Reason.integrity("values", "This challenge from the scrutineer needs a response.")
@@ -120,28 +120,28 @@ public final class ScrutinyValidator {
   /** Counts a case's unanswered challenges. */
   public static int countUnanswered(List<KnownEntry> known) {
     return (int)
-        known.stream().filter(k -> isChallenge(k) && !isAnswered(k.place(), known)).count();
+        known.stream().filter(k -> isChallenge(k) && !isAnswered(k.sequence(), known)).count();
   }
 
   /** Counts a case's current scrutineer's notes. */
   public static int countNotes(List<KnownEntry> known) {
     return (int)
-        known.stream().filter(k -> k.isActive() && k.what() instanceof ScrutinyNoted).count();
+        known.stream().filter(k -> k.isActive() && k.event() instanceof ScrutinyNoted).count();
   }
 
   private static boolean isChallenge(KnownEntry known) {
     return known.isActive()
-        && known.what() instanceof ScrutinyNoted note
+        && known.event() instanceof ScrutinyNoted note
         && note.note() == Note.CHALLENGE;
   }
 
-  private static boolean isAnswered(long place, List<KnownEntry> known) {
+  private static boolean isAnswered(long sequence, List<KnownEntry> known) {
     return known.stream()
         .anyMatch(
             k ->
                 k.isActive()
-                    && k.what() instanceof ChallengeAnswered answer
-                    && answer.place() == place);
+                    && k.event() instanceof ChallengeAnswered answer
+                    && answer.place() == sequence);
   }
 
   private static void requireText(

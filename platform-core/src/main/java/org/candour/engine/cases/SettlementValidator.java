@@ -39,14 +39,15 @@ record SettlementValidator(
     context.checkNotBlocked(it.review(), status, it.option(), result);
     DecisionValidator.validateOption(it.option(), step, context, result);
     ReferralValidator.AnswerSetValidator.validate(
-        step.items().toValidate(step.asks(), it.answers()),
+        step.items().toValidate(step.questions(), it.answers()),
         it.option(),
         it.answers(),
         context.assessment().facts(),
         result);
     it.adopts()
         .ifPresent(
-            place -> DecisionValidator.validateAdoption(place, it, it.option(), caseFile, result));
+            sequence ->
+                DecisionValidator.validateAdoption(sequence, it, it.option(), caseFile, result));
     ScrutinyValidator.beforeDeciding(context, caseFile, result);
   }
 
@@ -113,7 +114,7 @@ record SettlementValidator(
     if (it.sitting().isEmpty()
         && (reportedByBusinessUnit
             || !MemberConsensusValidator.latestAgreements(
-                    asked, position.place(), context, caseFile)
+                    asked, position.sequence(), context, caseFile)
                 .isEmpty())) {
       context.checkJointAct(
           body,
@@ -124,7 +125,7 @@ record SettlementValidator(
                   context,
                   body,
                   step.businessIn(context.assessment().facts()),
-                  MemberConsensusValidator.to(asked, position.place(), context, caseFile),
+                  MemberConsensusValidator.to(asked, position.sequence(), context, caseFile),
                   path.rule()));
       return;
     }

@@ -26,16 +26,16 @@ import org.candour.engine.validation.KnownEntry;
  */
 record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewStatus review) {
   Optional<Attention> check(Step.Endorsement step, StepStatus status) {
-    if (status.state() != StepStatus.State.MET || status.place().isEmpty()) {
+    if (status.state() != StepStatus.State.MET || status.sequence().isEmpty()) {
       return Optional.empty();
     }
-    long answered = status.place().get();
+    long answered = status.sequence().get();
     Optional<StepStatus> decision = review.step(step.of());
     List<KnownEntry> since =
-        index.all().stream().filter(k -> k.isActive() && k.place() > answered).toList();
+        index.all().stream().filter(k -> k.isActive() && k.sequence() > answered).toList();
     boolean changed =
         !since.isEmpty()
-            && (reasonsChanged(since, decision.flatMap(StepStatus::place).orElse(0L))
+            && (reasonsChanged(since, decision.flatMap(StepStatus::sequence).orElse(0L))
                 || factsChanged(since, decision, answered));
     return changed
         ? Optional.of(new Attention(answered, staleReason(status, decision)))
@@ -57,7 +57,7 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewSt
     return since.stream()
         .anyMatch(
             k ->
-                k.what() instanceof Corrected corrected
+                k.event() instanceof Corrected corrected
                     && corrected.place() == decided
                     && !corrected.field().equals(Corrected.HAPPENED));
   }
@@ -66,13 +66,13 @@ record StaleEndorsementCheck(CaseFile caseFile, CaseJournalIndex index, ReviewSt
   private boolean factsChanged(
       List<KnownEntry> since, Optional<StepStatus> decision, long answered) {
     Set<String> read = factsRead(decision).collect(Collectors.toSet());
-    if (read.isEmpty() || since.stream().allMatch(k -> k.what().answers().isEmpty())) {
+    if (read.isEmpty() || since.stream().allMatch(k -> k.event().answers().isEmpty())) {
       return false;
     }
     Facts then =
         new CaseJournalIndex(
                 index.all().stream()
-                    .filter(k -> k.place() == answered)
+                    .filter(k -> k.sequence() == answered)
                     .findFirst()
                     .orElseThrow()
                     .entry()

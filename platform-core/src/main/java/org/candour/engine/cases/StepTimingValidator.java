@@ -61,7 +61,7 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
                   result.note(
                       Optional.of(due.rule()),
                       "Corrected to a date that the procedure does not allow."
-                          + (usesPersonalFact(due) ? LEFT_OUT : " " + reason.says())));
+                          + (usesPersonalFact(due) ? LEFT_OUT : " " + reason.message())));
     }
   }
 
@@ -71,7 +71,8 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
   }
 
   private void flagLate(StepDeadline due, EventTime when) {
-    String how = usesPersonalFact(due) ? LEFT_OUT : " How this date is worked out: " + due.says();
+    String how =
+        usesPersonalFact(due) ? LEFT_OUT : " How this date is worked out: " + due.message();
     if (due.target()) {
       result.note(Optional.of(due.rule()), "Completed after its target date." + how);
     } else {
@@ -104,7 +105,7 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
                             + "” cannot be on "
                             + LondonTime.format(when.day())
                             + ": not "
-                            + days.words()
+                            + days.displayText()
                             + ".")
                     .withRemedy(
                         "Enter "
@@ -120,7 +121,7 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
                 Reason.of(
                         due.rule(),
                         "happened",
-                        when.words()
+                        when.displayText()
                             + " is too early for “"
                             + due.stepName()
                             + "”. The earliest date is "
@@ -130,22 +131,28 @@ record StepTimingValidator(Framework framework, StepStatus status, ValidationRes
   }
 
   private void tooLate(StepDeadline due, EventTime when, String input) {
-    String says =
-        when.words() + " is after the due date for “" + due.stepName() + "”. " + due.says();
+    String message =
+        when.displayText()
+            + " is after the due date for “"
+            + due.stepName()
+            + "”. "
+            + due.message();
     if (due.target()) {
       result.note(
-          Optional.of(due.rule()), usesPersonalFact(due) ? "Planned after its target date." : says);
+          Optional.of(due.rule()),
+          usesPersonalFact(due) ? "Planned after its target date." : message);
       return;
     }
     Reason reason =
-        Reason.of(overridable(due.rule()), input, says)
+        Reason.of(overridable(due.rule()), input, message)
             .withRemedy("Enter an earlier date if you can.");
     against(due, reason, "Planned after the due date for “");
   }
 
   private void against(StepDeadline due, Reason reason, String prefix) {
     result.addViolation(
-        reason, usesPersonalFact(due) ? prefix + due.stepName() + "”." + LEFT_OUT : reason.says());
+        reason,
+        usesPersonalFact(due) ? prefix + due.stepName() + "”." + LEFT_OUT : reason.message());
   }
 
   /** Lateness is never refused outright: a refusing rule asks for a reason instead. */

@@ -21,10 +21,10 @@ import org.candour.domain.journal.ProgressEvent;
 import org.candour.domain.pathway.Step;
 
 /** A person who could lead a review, with the sequence number of their entry. */
-public record Candidate(long place, CandidateRecorded recorded) {
+public record Candidate(long sequence, CandidateRecorded recorded) {
   /** Returns the questions of an appointing step that are asked about each candidate. */
   public static List<PathwayQuestion> criteria(Step step, Facts facts) {
-    return step.asks().stream()
+    return step.questions().stream()
         .filter(question -> isCriterion(question) && question.applies("", facts))
         .toList();
   }
@@ -35,7 +35,7 @@ public record Candidate(long place, CandidateRecorded recorded) {
 
   /** Returns the step's questions that remain to be answered if this candidate is chosen. */
   public List<PathwayQuestion> remainingQuestions(Step step, Facts facts) {
-    return step.asks().stream()
+    return step.questions().stream()
         .filter(question -> !isCriterion(question) && question.field().kind() != FieldKind.PERSON)
         .filter(question -> question.applies(recorded.answer().orElse(""), facts))
         .toList();
@@ -45,7 +45,7 @@ public record Candidate(long place, CandidateRecorded recorded) {
   public Map<String, Value> answersTo(Step step, Map<String, Value> given) {
     Map<String, Value> answers = new HashMap<>(given);
     answers.remove(CommissionEvent.REASON);
-    for (PathwayQuestion question : step.asks()) {
+    for (PathwayQuestion question : step.questions()) {
       String id = question.field().id();
       if (question.field().kind() == FieldKind.PERSON) {
         answers.put(id, new Value.Text(name()));
@@ -101,7 +101,7 @@ public record Candidate(long place, CandidateRecorded recorded) {
     List<JournalEvent> events = new ArrayList<>();
     events.add(
         new ReviewerAppointed(
-            review, step.id(), step.appoints().orElseThrow(), commission, place, given));
+            review, step.id(), step.appoints().orElseThrow(), commission, sequence, given));
     if (!stepDone) {
       events.add(
           new ProgressEvent.StepDone(
@@ -122,7 +122,7 @@ public record Candidate(long place, CandidateRecorded recorded) {
   /** Returns whether an answer names this candidate, with or without an email address. */
   public boolean isNamedBy(Value answer) {
     String own = plain(name());
-    String given = plain(answer.open().words());
+    String given = plain(answer.open().displayText());
     return given.equals(own)
         || (given.startsWith(own + " ")
             && given.contains("@")

@@ -54,7 +54,7 @@ public record Commission(
     }
 
     public String whyEnded() {
-      return removal.map(entry -> text(entry.what(), CommissionEvent.REASON)).orElse("");
+      return removal.map(entry -> text(entry.event(), CommissionEvent.REASON)).orElse("");
     }
   }
 
@@ -62,10 +62,10 @@ public record Commission(
   public record Message(long place, LocalDate day, PersonId author, String text) {
     static Message of(KnownEntry entry) {
       return new Message(
-          entry.place(),
+          entry.sequence(),
           entry.happened().day(),
           entry.entry().metadata().by().person(),
-          Commission.text(entry.what(), CommissionEvent.MESSAGE));
+          Commission.text(entry.event(), CommissionEvent.MESSAGE));
     }
   }
 
@@ -79,8 +79,8 @@ public record Commission(
         journal.stream()
             .filter(
                 entry ->
-                    entry.what() instanceof CommissionEvent
-                        || entry.what() instanceof CorrectionEvent.Corrected)
+                    entry.event() instanceof CommissionEvent
+                        || entry.event() instanceof CorrectionEvent.Corrected)
             .toList();
     return of(KnownEntry.upTo(Instant.MAX, relevant), review);
   }
@@ -89,7 +89,8 @@ public record Commission(
   public static Commission of(List<KnownEntry> journal, String review) {
     List<KnownEntry> entries =
         journal.stream()
-            .filter(entry -> entry.what() instanceof CommissionEvent e && e.review().equals(review))
+            .filter(
+                entry -> entry.event() instanceof CommissionEvent e && e.review().equals(review))
             .filter(KnownEntry::isActive)
             .toList();
     List<Candidate> candidates = new ArrayList<>();
@@ -98,14 +99,15 @@ public record Commission(
     List<Request> requests = new ArrayList<>();
     for (KnownEntry entry : entries) {
       LocalDate day = entry.happened().day();
-      if (entry.what() instanceof CandidateRecorded recorded) {
-        candidates.add(new Candidate(entry.place(), recorded));
-      } else if (entry.what() instanceof ReviewerAppointed appointed) {
+      if (entry.event() instanceof CandidateRecorded recorded) {
+        candidates.add(new Candidate(entry.sequence(), recorded));
+      } else if (entry.event() instanceof ReviewerAppointed appointed) {
         engagements.add(new Engagement(day, appointed, removalOf(appointed, entries)));
-      } else if (entry.what() instanceof CostRecorded cost) {
-        costs.add(new Costs.Line(entry.place(), day, cost));
-      } else if (entry.what() instanceof ReviewerAsked asked) {
-        requests.add(new Request(Message.of(entry), asked.by(), replyTo(entry.place(), entries)));
+      } else if (entry.event() instanceof CostRecorded cost) {
+        costs.add(new Costs.Line(entry.sequence(), day, cost));
+      } else if (entry.event() instanceof ReviewerAsked asked) {
+        requests.add(
+            new Request(Message.of(entry), asked.by(), replyTo(entry.sequence(), entries)));
       }
     }
     return new Commission(candidates, engagements, new Costs(costs), requests);
@@ -116,7 +118,7 @@ public record Commission(
     return entries.stream()
         .filter(
             entry ->
-                entry.what() instanceof ReviewerRemoved removed
+                entry.event() instanceof ReviewerRemoved removed
                     && removed.appointment().equals(appointed.appointment()))
         .findFirst();
   }
@@ -124,17 +126,17 @@ public record Commission(
   private static Optional<Message> replyTo(long request, List<KnownEntry> entries) {
     return entries.stream()
         .filter(
-            entry -> entry.what() instanceof ReviewerReplied reply && reply.request() == request)
+            entry -> entry.event() instanceof ReviewerReplied reply && reply.request() == request)
         .findFirst()
         .map(Message::of);
   }
 
   static String text(JournalEvent event, String key) {
-    return Optional.ofNullable(event.answers().get(key)).map(Value::words).orElse("");
+    return Optional.ofNullable(event.answers().get(key)).map(Value::displayText).orElse("");
   }
 
-  public Optional<Candidate> candidate(long place) {
-    return candidates.stream().filter(candidate -> candidate.place() == place).findFirst();
+  public Optional<Candidate> candidate(long sequence) {
+    return candidates.stream().filter(candidate -> candidate.sequence() == sequence).findFirst();
   }
 
   /** Returns the appointments that have not been ended in the case. */
@@ -158,7 +160,7 @@ public record Commission(
   }
 
   public boolean isAppointed(Candidate candidate) {
-    return current().stream().anyMatch(e -> e.appointed().candidate() == candidate.place());
+    return current().stream().anyMatch(e -> e.appointed().candidate() == candidate.sequence());
   }
 
   /** Returns whether a candidate who has not been appointed before quoted less. */
@@ -166,12 +168,12 @@ public record Commission(
     return candidates.stream()
         .filter(
             other ->
-                engagements.stream().noneMatch(e -> e.appointed().candidate() == other.place()))
+                engagements.stream().noneMatch(e -> e.appointed().candidate() == other.sequence()))
         .anyMatch(other -> other.quote().pence() < candidate.quote().pence());
   }
 
-  public Optional<Request> request(long place) {
-    return requests.stream().filter(request -> request.asked().place() == place).findFirst();
+  public Optional<Request> request(long sequence) {
+    return requests.stream().filter(request -> request.asked().place() == sequence).findFirst();
   }
 
   public List<Request> unanswered() {

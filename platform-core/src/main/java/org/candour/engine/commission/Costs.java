@@ -15,7 +15,7 @@ public record Costs(List<Line> lines) {
   }
 
   /** One amount, with the sequence number of its entry. */
-  public record Line(long place, LocalDate day, CostRecorded cost) {
+  public record Line(long sequence, LocalDate day, CostRecorded cost) {
     public String description() {
       return Commission.text(cost, CommissionEvent.DESCRIPTION);
     }
@@ -51,7 +51,7 @@ public record Costs(List<Line> lines) {
   public long remainderOf(Line commitment) {
     long invoiced =
         of(CostKind.INVOICE)
-            .filter(line -> line.cost().commitment().equals(Optional.of(commitment.place())))
+            .filter(line -> line.cost().commitment().equals(Optional.of(commitment.sequence())))
             .mapToLong(line -> line.cost().pence())
             .sum();
     return Math.max(0, commitment.cost().pence() - invoiced);
@@ -67,7 +67,7 @@ public record Costs(List<Line> lines) {
     for (int count = lines.size(); count > 0; count--) {
       if (new Costs(lines.subList(0, count)).overspend()
           > new Costs(lines.subList(0, count - 1)).overspend()) {
-        return lines.get(count - 1).place();
+        return lines.get(count - 1).sequence();
       }
     }
     return 0;

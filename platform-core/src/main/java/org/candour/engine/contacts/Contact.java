@@ -37,7 +37,7 @@ public record Contact(
   public Optional<String> detail(String field) {
     return Optional.ofNullable(details.get(field))
         .filter(value -> !(value instanceof Value.Erased))
-        .map(Value::words);
+        .map(Value::displayText);
   }
 
   public List<Field> fields() {

@@ -45,50 +45,62 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
     Map<String, Map<String, Value>> details = new HashMap<>();
     Map<String, Promise> promises = new LinkedHashMap<>();
     for (KnownEntry known : journal) {
-      JournalEvent event = known.what();
+      JournalEvent event = known.event();
       if (!known.isActive()) {
         continue;
       }
       if (event instanceof FamilyEvent.RelativeAdded added) {
-        listedAt.put(added.member(), known.place());
+        listedAt.put(added.member(), known.sequence());
       } else if (event instanceof ContactDetailsRecorded recorded) {
-        listedAt.putIfAbsent(recorded.member(), known.place());
+        listedAt.putIfAbsent(recorded.member(), known.sequence());
         Map<String, Value> own = details.computeIfAbsent(recorded.member(), id -> new HashMap<>());
         recorded.answers().forEach((id, value) -> own.put(id, value.open()));
-        own.values().removeIf(value -> value instanceof Value.NotKnown || value.words().isBlank());
+        own.values()
+            .removeIf(value -> value instanceof Value.NotKnown || value.displayText().isBlank());
       } else if (event instanceof PromiseMade made) {
         Value text = made.answers().getOrDefault(ContactFields.PROMISE, new Value.NotKnown());
         promises.put(
             made.promise(),
             new Promise(
-                made.promise(), known.place(), made.member(), made.by(), text, Optional.empty()));
+                made.promise(),
+                known.sequence(),
+                made.member(),
+                made.by(),
+                text,
+                Optional.empty()));
       } else if (event instanceof PromiseClosed closed) {
         promises.computeIfPresent(
             closed.promise(),
             (id, open) ->
                 new Promise(
-                    id, open.place(), open.member(), open.by(), open.text(), Optional.of(known)));
+                    id,
+                    open.sequence(),
+                    open.member(),
+                    open.by(),
+                    open.text(),
+                    Optional.of(known)));
       }
     }
     Family family = Family.of(journal.stream().map(KnownEntry::entry).toList(), Instant.MAX);
     List<Contact> people = new ArrayList<>();
     listedAt.forEach(
-        (id, place) ->
-            contact(id, place, details.getOrDefault(id, Map.of()), family).ifPresent(people::add));
+        (id, sequence) ->
+            contact(id, sequence, details.getOrDefault(id, Map.of()), family)
+                .ifPresent(people::add));
     return new Contacts(people, List.copyOf(promises.values()));
   }
 
   private static Optional<Contact> contact(
-      String id, long place, Map<String, Value> details, Family family) {
+      String id, long sequence, Map<String, Value> details, Family family) {
     if (isPractitioner(id)) {
-      Contact unnamed = new Contact(id, "", "", place, false, details);
+      Contact unnamed = new Contact(id, "", "", sequence, false, details);
       String role =
           Stream.of(ContactFields.ROLE, ContactFields.ORGANISATION)
               .flatMap(field -> unnamed.detail(field).stream())
               .collect(Collectors.joining(", "));
       return unnamed
           .detail(ContactFields.NAME)
-          .map(name -> new Contact(id, name, role, place, false, details));
+          .map(name -> new Contact(id, name, role, sequence, false, details));
     }
     return family
         .member(id)
@@ -99,7 +111,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
                     id,
                     member.displayName(),
                     family.relationshipOf(member),
-                    place,
+                    sequence,
                     member.doNotContact(),
                     details));
   }
@@ -108,7 +120,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
   public static Optional<PersonId> lead(List<JournalEntry> journal) {
     for (int index = journal.size() - 1; index >= 0; index--) {
       JournalEntry entry = journal.get(index);
-      if (entry.what() instanceof FamilyContactNamed named && entry.effective()) {
+      if (entry.event() instanceof FamilyContactNamed named && entry.effective()) {
         return Optional.of(named.person());
       }
     }
@@ -119,7 +131,7 @@ public record Contacts(List<Contact> people, List<Promise> promises) {
   public static String nextPractitioner(List<JournalEntry> journal) {
     long added =
         journal.stream()
-            .map(JournalEntry::what)
+            .map(JournalEntry::event)
             .filter(ContactDetailsRecorded.class::isInstance)
             .map(event -> ((ContactDetailsRecorded) event).member())
             .filter(Contacts::isPractitioner)

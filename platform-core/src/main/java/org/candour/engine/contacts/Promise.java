@@ -8,11 +8,16 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * Something promised to a member of the family.
  *
- * @param place the sequence number of the entry that made it
+ * @param sequence the sequence number of the entry that made it
  * @param closed the entry that says how it ended
  */
 public record Promise(
-    String id, long place, String member, LocalDate by, Value text, Optional<KnownEntry> closed) {
+    String id,
+    long sequence,
+    String member,
+    LocalDate by,
+    Value text,
+    Optional<KnownEntry> closed) {
 
   public boolean isOpen() {
     return closed.isEmpty();
@@ -20,6 +25,6 @@ public record Promise(
 
   /** Returns what was done about it. */
   public Optional<Value> outcome() {
-    return closed.map(entry -> entry.what().answers().get(ContactFields.NOTE));
+    return closed.map(entry -> entry.event().answers().get(ContactFields.NOTE));
   }
 }

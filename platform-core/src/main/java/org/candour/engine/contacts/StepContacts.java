@@ -19,7 +19,7 @@ public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
     return entries.stream()
         .filter(
             known ->
-                known.what() instanceof ContactEvent.ContactMade made
+                known.event() instanceof ContactEvent.ContactMade made
                     && made.member().equals(member))
         .reduce((earlier, later) -> later);
   }
@@ -31,8 +31,8 @@ public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
         && entries.stream()
             .noneMatch(
                 known ->
-                    known.what() instanceof ProgressEvent.StepDone
-                        && known.place() > person.listedAt());
+                    known.event() instanceof ProgressEvent.StepDone
+                        && known.sequence() > person.listedAt());
   }
 
   public List<Contact> outstanding() {
@@ -45,6 +45,6 @@ public record StepContacts(List<Contact> people, List<KnownEntry> entries) {
         .flatMap(person -> latest(person.id()).stream())
         .max(
             Comparator.comparing((KnownEntry known) -> known.happened().start())
-                .thenComparing(KnownEntry::place));
+                .thenComparing(KnownEntry::sequence));
   }
 }

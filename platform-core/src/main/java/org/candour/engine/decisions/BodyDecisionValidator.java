@@ -134,7 +134,7 @@ public record BodyDecisionValidator(
   private void chair(Constitution constitution, Sitting sitting) {
     ChairRules chair = ChairRules.of(constitution, sitting, facts, day, framework.register());
     result.addViolation(chair.against(sitting));
-    chair.chosen(sitting).ifPresent(says -> result.note(constitution.chairRule(), says));
+    chair.chosen(sitting).ifPresent(message -> result.note(constitution.chairRule(), message));
   }
 
   private void quorum(Constitution constitution, Sitting sitting) {
@@ -142,7 +142,7 @@ public record BodyDecisionValidator(
     if (judged.verdict().state() == QuorumVerdict.State.NOT_QUORATE) {
       result.addViolation(judged.reason());
     } else {
-      result.note(constitution.quorumRule(), judged.verdict().says());
+      result.note(constitution.quorumRule(), judged.verdict().message());
     }
   }
 
@@ -167,9 +167,9 @@ public record BodyDecisionValidator(
     if (verdict.state() == VoteVerdict.State.DISAGREEMENT) {
       result.addViolation(noAgreement(constitution, verdict));
     } else if (verdict.state() == VoteVerdict.State.NOT_CARRIED) {
-      result.addViolation(unsettled(constitution.votingRule(), verdict.says(), remedy(verdict)));
+      result.addViolation(unsettled(constitution.votingRule(), verdict.message(), remedy(verdict)));
     } else {
-      result.note(constitution.votingRule(), verdict.says());
+      result.note(constitution.votingRule(), verdict.message());
     }
   }
 
@@ -178,7 +178,7 @@ public record BodyDecisionValidator(
         decision().flatMap(Step.Decision::escalationPath).map(framework.escalationPaths()::get);
     return unsettled(
         ladder.map(EscalationPath::rule).or(constitution::votingRule),
-        verdict.says(),
+        verdict.message(),
         at.map(this::escalationRemedy)
             .orElse(
                 ladder.isPresent()
@@ -209,7 +209,7 @@ public record BodyDecisionValidator(
         : "Record a vote for every voting member.";
   }
 
-  private static Reason unsettled(Optional<Rule> rule, String says, String remedy) {
-    return new Reason(Reason.Kind.RULE, says, Optional.of(remedy), rule, Optional.of("votes"));
+  private static Reason unsettled(Optional<Rule> rule, String message, String remedy) {
+    return new Reason(Reason.Kind.RULE, message, Optional.of(remedy), rule, Optional.of("votes"));
   }
 }

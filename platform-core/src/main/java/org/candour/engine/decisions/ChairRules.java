@@ -67,10 +67,11 @@ public record ChairRules(Constitution constitution, Chair chair) {
   }
 
   /** Describes who chairs, adding that the members must choose if no eligible chair is present. */
-  public String says(Sitting sitting) {
+  public String message(Sitting sitting) {
     return chair.leavesChoice(sitting.present()) && !sitting.present().isEmpty()
-        ? chair.says() + " No eligible chair is present, so the members choose one of their number."
-        : chair.says();
+        ? chair.message()
+            + " No eligible chair is present, so the members choose one of their number."
+        : chair.message();
   }
 
   /**
@@ -115,22 +116,25 @@ public record ChairRules(Constitution constitution, Chair chair) {
     }
     return chairing.stream().anyMatch(attendee -> mayChair(attendee, sitting))
         ? Optional.empty()
-        : chair.refusal(chairing.get(0)).map(says -> reason(says, "Record who is chairing now."));
+        : chair
+            .refusal(chairing.get(0))
+            .map(message -> reason(message, "Record who is chairing now."));
   }
 
   private Reason noChair(boolean aside) {
     return aside
         ? reason(
-            "The chair has declared an interest in this item and cannot chair it. " + chair.says(),
+            "The chair has declared an interest in this item and cannot chair it. "
+                + chair.message(),
             "Record who is chairing this item instead.")
         : reason(
-            "No chair is recorded for this meeting. " + chair.says(), "Record who is chairing.");
+            "No chair is recorded for this meeting. " + chair.message(), "Record who is chairing.");
   }
 
   /** If a term only normally ends, its holder may stay on when a reason is given. */
   private Reason termExpired() {
     Reason reason =
-        reason("The chair’s term has ended. " + chair.says(), "Record who is chairing now.");
+        reason("The chair’s term has ended. " + chair.message(), "Record who is chairing now.");
     return constitution
         .chairRule()
         .filter(rule -> rule.level() == Enforcement.REFUSE)
@@ -138,10 +142,10 @@ public record ChairRules(Constitution constitution, Chair chair) {
         .orElse(reason);
   }
 
-  private Reason reason(String says, String remedy) {
+  private Reason reason(String message, String remedy) {
     return new Reason(
         Reason.Kind.RULE,
-        constitution.body().name() + ": " + says,
+        constitution.body().name() + ": " + message,
         Optional.of(remedy),
         constitution.chairRule(),
         Optional.of("chair"));

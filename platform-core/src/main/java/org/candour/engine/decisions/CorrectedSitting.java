@@ -12,8 +12,8 @@ public final class CorrectedSitting {
   /** Returns the corrected sitting, with the votes as originally cast. */
   public static Sitting of(KnownEntry entry, Sitting original, List<KnownEntry> known) {
     return known.stream()
-        .filter(k -> k.place() > entry.place() && k.isActive())
-        .map(KnownEntry::what)
+        .filter(k -> k.sequence() > entry.sequence() && k.isActive())
+        .map(KnownEntry::event)
         .filter(AttendanceCorrected.class::isInstance)
         .map(AttendanceCorrected.class::cast)
         .filter(a -> original.isOf(a.body(), a.meeting(), a.item()))

@@ -28,7 +28,7 @@ public record QuorumRules(Constitution constitution) {
     Reason reason =
         new Reason(
             Reason.Kind.RULE,
-            constitution.body().name() + ": " + verdict.says(),
+            constitution.body().name() + ": " + verdict.message(),
             Optional.of(
                 nobody
                     ? "Record attendance, or enter a time when members were present."

@@ -40,7 +40,7 @@ public record CommentTask(
     if (assessment.mistake().isPresent()
         || !isAnyCirculated(caseFile.journal())
         || caseFile.journal().stream()
-            .anyMatch(entry -> entry.what() instanceof RetentionEvent.RetentionEnded)) {
+            .anyMatch(entry -> entry.event() instanceof RetentionEvent.RetentionEnded)) {
       return List.of();
     }
     List<CommentTask> tasks = new ArrayList<>();
@@ -58,7 +58,8 @@ public record CommentTask(
   }
 
   public static boolean isAnyCirculated(List<JournalEntry> journal) {
-    return journal.stream().anyMatch(entry -> entry.what() instanceof CommentEvent.DraftCirculated);
+    return journal.stream()
+        .anyMatch(entry -> entry.event() instanceof CommentEvent.DraftCirculated);
   }
 
   private record Finder(String reference, ReviewDocuments documents, DocumentRoles roles) {
@@ -119,7 +120,7 @@ public record CommentTask(
           name,
           kind,
           Optional.of(round.event().closes()).filter(day -> kind == Kind.COMMENT),
-          round.entry().place());
+          round.entry().sequence());
     }
   }
 }

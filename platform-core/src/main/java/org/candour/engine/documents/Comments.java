@@ -48,7 +48,7 @@ public record Comments(String review, String document, List<KnownEntry> entries)
   /** Returns the circulations, oldest first. */
   public List<Round> rounds() {
     return active(CommentEvent.DraftCirculated.class)
-        .map(known -> new Round(known.entry(), (CommentEvent.DraftCirculated) known.what()))
+        .map(known -> new Round(known.entry(), (CommentEvent.DraftCirculated) known.event()))
         .toList();
   }
 
@@ -56,7 +56,7 @@ public record Comments(String review, String document, List<KnownEntry> entries)
   public List<Comment> all() {
     Map<Long, Reply> replies = new HashMap<>();
     for (KnownEntry known : active(CommentEvent.CommentAnswered.class).toList()) {
-      CommentEvent.CommentAnswered answer = (CommentEvent.CommentAnswered) known.what();
+      CommentEvent.CommentAnswered answer = (CommentEvent.CommentAnswered) known.event();
       replies.put(
           answer.comment(),
           new Reply(
@@ -67,8 +67,8 @@ public record Comments(String review, String document, List<KnownEntry> entries)
             known ->
                 new Comment(
                     known.entry(),
-                    (CommentEvent.DraftCommented) known.what(),
-                    Optional.ofNullable(replies.get(known.place()))))
+                    (CommentEvent.DraftCommented) known.event(),
+                    Optional.ofNullable(replies.get(known.sequence()))))
         .toList();
   }
 
@@ -87,15 +87,15 @@ public record Comments(String review, String document, List<KnownEntry> entries)
 
   private Stream<KnownEntry> active(Class<? extends CommentEvent> kind) {
     return entries.stream()
-        .filter(known -> known.isActive() && kind.isInstance(known.what()))
+        .filter(known -> known.isActive() && kind.isInstance(known.event()))
         .filter(
             known ->
-                known.what() instanceof CommentEvent event
+                known.event() instanceof CommentEvent event
                     && event.review().equals(review)
                     && event.document().equals(document));
   }
 
   private static String text(JournalEvent event, String key) {
-    return Optional.ofNullable(event.answers().get(key)).map(Value::words).orElse("");
+    return Optional.ofNullable(event.answers().get(key)).map(Value::displayText).orElse("");
   }
 }

@@ -70,7 +70,7 @@ public record DocumentBinder(Assessment assessment, List<JournalEntry> journal) 
             .or(
                 () ->
                     documents.versions().stream()
-                        .filter(version -> file.replaces().equals(Optional.of(version.place())))
+                        .filter(version -> file.replaces().equals(Optional.of(version.sequence())))
                         .map(DocumentVersion::document)
                         .findFirst());
     if (document.isEmpty()) {
@@ -78,7 +78,7 @@ public record DocumentBinder(Assessment assessment, List<JournalEntry> journal) 
     }
     Optional<Long> previous =
         documents.versions(document.get(), event.agency()).stream()
-            .map(DocumentVersion::place)
+            .map(DocumentVersion::sequence)
             .reduce((earlier, later) -> later);
     return new FileEvent.FileAttached(
         event.review(),
@@ -97,7 +97,7 @@ public record DocumentBinder(Assessment assessment, List<JournalEntry> journal) 
         .flatMap(
             outcome ->
                 stepOf(event, assessment).stream()
-                    .flatMap(step -> step.asks().stream())
+                    .flatMap(step -> step.questions().stream())
                     .filter(
                         question ->
                             question.isDocument() && question.applies(outcome, assessment.facts())))

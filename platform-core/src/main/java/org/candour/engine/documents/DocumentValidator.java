@@ -79,7 +79,9 @@ public record DocumentValidator(
   }
 
   private static boolean isWrittenOut(@Nullable Value answer) {
-    return answer != null && !(answer.open() instanceof Value.Nil) && !answer.words().isBlank();
+    return answer != null
+        && !(answer.open() instanceof Value.Nil)
+        && !answer.displayText().isBlank();
   }
 
   private void requireCommentsAnswered(StepEvent event, Step step, PathwayQuestion question) {
@@ -87,16 +89,16 @@ public record DocumentValidator(
         new Comments(event.review(), question.field().id(), KnownEntry.upTo(Instant.MAX, journal))
             .unanswered();
     if (open > 0) {
-      String says =
+      String message =
           (open == 1 ? "1 comment" : open + " comments")
               + " on “"
               + question.field().label()
               + (open == 1 ? "” has" : "” have")
               + Gaps.UNANSWERED;
       result.addNewRequirement(
-          Reason.of(step.rule().at(Enforcement.REFUSE_UNLESS_REASON), says)
+          Reason.of(step.rule().at(Enforcement.REFUSE_UNLESS_REASON), message)
               .withRemedy("Ask the author to answer first."),
-          says);
+          message);
     }
   }
 

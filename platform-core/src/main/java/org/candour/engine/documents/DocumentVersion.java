@@ -12,7 +12,7 @@ import org.candour.engine.validation.KnownEntry;
  * One version of a review's document.
  *
  * @param agency the agency whose document it is, if each agency attaches its own
- * @param place the sequence number of the entry that attached it
+ * @param sequence the sequence number of the entry that attached it
  * @param fileName empty once erased
  * @param sha256 the hash of the file as uploaded, in hex; empty once erased
  */
@@ -20,7 +20,7 @@ public record DocumentVersion(
     String document,
     Optional<String> agency,
     int number,
-    long place,
+    long sequence,
     AttachedFile file,
     String fileName,
     String sha256,
@@ -28,7 +28,7 @@ public record DocumentVersion(
 
   /** Reads the version that an entry attaches, if it attaches one. */
   static Optional<DocumentVersion> of(KnownEntry known) {
-    return known.what() instanceof FileEvent.FileAttached event
+    return known.event() instanceof FileEvent.FileAttached event
         ? event
             .document()
             .map(
@@ -37,7 +37,7 @@ public record DocumentVersion(
                         of.id(),
                         event.agency(),
                         of.version(),
-                        known.place(),
+                        known.sequence(),
                         event.file(),
                         text(event, AttachedFile.NAME),
                         text(event, AttachedFile.HASH),
@@ -56,6 +56,6 @@ public record DocumentVersion(
 
   /** Returns the answer that names this version. */
   Value asAnswer() {
-    return new Value.Document(number, place, sha256);
+    return new Value.Document(number, sequence, sha256);
   }
 }

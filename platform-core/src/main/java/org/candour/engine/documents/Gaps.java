@@ -101,7 +101,7 @@ public final class Gaps {
                     .filter(flag -> flag.kind() == EntryFlag.Kind.GAP)
                     .filter(
                         flag ->
-                            PlanRequirements.filledGaps(known.what(), assessment)
+                            PlanRequirements.filledGaps(known.event(), assessment)
                                 .noneMatch(flag.says()::equals))
                     .filter(
                         flag -> supplied(known, assessment, entries).noneMatch(flag.says()::equals))
@@ -114,9 +114,9 @@ public final class Gaps {
   }
 
   private static Gap gap(KnownEntry known, String description, Assessment assessment) {
-    Optional<ReviewStepKey> key = ReviewStepKey.from(known.what());
+    Optional<ReviewStepKey> key = ReviewStepKey.from(known.event());
     Optional<ReviewType> type =
-        (known.what() instanceof ReviewEvent.ReviewOpened opened
+        (known.event() instanceof ReviewEvent.ReviewOpened opened
                 ? Optional.of(opened.review())
                 : key.map(ReviewStepKey::review))
             .flatMap(assessment::review)
@@ -125,8 +125,8 @@ public final class Gaps {
         type.flatMap(
                 found ->
                     key.isEmpty()
-                        ? Optional.of(found.referral().asks())
-                        : found.step(key.get().step()).map(Step::asks))
+                        ? Optional.of(found.referral().questions())
+                        : found.step(key.get().step()).map(Step::questions))
             .orElse(List.of());
     return new Gap(
         known.entry(),
@@ -143,24 +143,24 @@ public final class Gaps {
   private static boolean isCompletedSince(
       Gap gap, KnownEntry known, Assessment assessment, List<KnownEntry> entries) {
     if (gap.description().equals(WITHOUT_CONTENT)) {
-      return known.what() instanceof ProgressEvent.StepDone sent
+      return known.event() instanceof ProgressEvent.StepDone sent
           && ReturnContent.isPresent(sent, entries);
     }
     if (gap.description().equals(WITHOUT_CHAIR)) {
       return entries.stream()
           .anyMatch(
               other ->
-                  other.what() instanceof DecisionEvent.AttendanceCorrected corrected
+                  other.event() instanceof DecisionEvent.AttendanceCorrected corrected
                       && ReviewStepKey.from(corrected).equals(gap.step())
                       && corrected.sitting().chair().isPresent());
     }
     if (gap.description().equals(WITHOUT_DECLARATIONS)) {
-      return known.what().basedOnSitting().stream()
+      return known.event().basedOnSitting().stream()
           .flatMap(sitting -> new SittingReadiness(sitting).members().stream())
           .allMatch(member -> hasDeclared(member.person(), entries));
     }
     if (gap.answer().isPresent()) {
-      return known.what().answers().containsKey(gap.answer().get().id());
+      return known.event().answers().containsKey(gap.answer().get().id());
     }
     Optional<ReviewStatus> review = gap.step().flatMap(key -> assessment.review(key.review()));
     Optional<StepStatus> step = review.flatMap(found -> found.step(gap.step().get().step()));
@@ -173,13 +173,13 @@ public final class Gaps {
               .anyMatch(
                   other ->
                       other.isActive()
-                          && other.what() instanceof ContactEvent.ContactMade made
+                          && other.event() instanceof ContactEvent.ContactMade made
                           && gap.step()
                               .get()
                               .equals(new ReviewStepKey(made.review(), made.step())));
     }
     return gap.description().endsWith(UNANSWERED)
-        && step.get().step().asks().stream()
+        && step.get().step().questions().stream()
             .filter(PathwayQuestion::isDocument)
             .allMatch(
                 document ->
@@ -191,8 +191,8 @@ public final class Gaps {
     return entries.stream()
         .anyMatch(
             other ->
-                other.what() instanceof PublicationEvent.ReleasePublished published
-                    && ReviewStepKey.from(known.what())
+                other.event() instanceof PublicationEvent.ReleasePublished published
+                    && ReviewStepKey.from(known.event())
                         .equals(
                             Optional.of(new ReviewStepKey(published.review(), published.step()))));
   }
@@ -200,7 +200,7 @@ public final class Gaps {
   /** Returns the descriptions of the gaps that the entry can no longer have. */
   private static Stream<String> supplied(
       KnownEntry known, Assessment assessment, List<KnownEntry> entries) {
-    return ReviewStepKey.from(known.what()).stream()
+    return ReviewStepKey.from(known.event()).stream()
         .flatMap(
             key ->
                 assessment.review(key.review()).stream()
@@ -211,7 +211,7 @@ public final class Gaps {
                                     .filter(StepStatus::isDone)
                                     .map(done -> before(done.step())),
                                 review.type().step(key.step()).stream()
-                                    .flatMap(step -> step.asks().stream())
+                                    .flatMap(step -> step.questions().stream())
                                     .filter(
                                         question ->
                                             isSupplied(
@@ -225,17 +225,17 @@ public final class Gaps {
       PathwayQuestion question, KnownEntry known, ReviewDocuments documents) {
     if (question.isUpload()) {
       return documents
-          .latest(question.field().id(), DocumentBinder.agencyOf(known.what()))
+          .latest(question.field().id(), DocumentBinder.agencyOf(known.event()))
           .isPresent();
     }
-    return (question.isAnswered(known.what().answers())
-            && !question.isBareYesOrNo(known.what().answers()))
+    return (question.isAnswered(known.event().answers())
+            && !question.isBareYesOrNo(known.event().answers()))
         || (question.isDocument() && documents.approved(question.field().id()).isPresent());
   }
 
   private static boolean isNamedSince(EntryFlag flag, KnownEntry known, List<KnownEntry> entries) {
     return flag.says().equals(Commission.UNNAMED)
-        && ReviewStepKey.from(known.what())
+        && ReviewStepKey.from(known.event())
             .filter(key -> !Commission.of(entries, key.review()).engagements().isEmpty())
             .isPresent();
   }
@@ -244,7 +244,7 @@ public final class Gaps {
     return entries.stream()
         .anyMatch(
             entry ->
-                entry.what() instanceof AccessEvent.DeclarationsMade made
+                entry.event() instanceof AccessEvent.DeclarationsMade made
                     && made.person().equals(person));
   }
 }

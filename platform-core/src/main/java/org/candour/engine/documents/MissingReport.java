@@ -47,7 +47,7 @@ public final class MissingReport {
 
   private static Stream<PathwayQuestion> questions(ReviewStatus review, String document) {
     return review.type().steps().stream()
-        .flatMap(step -> step.asks().stream())
+        .flatMap(step -> step.questions().stream())
         .filter(question -> question.field().id().equals(document));
   }
 }

@@ -24,9 +24,9 @@ public final class ReturnContent {
     return sent.agency().isPresent()
         && duty.answers().size() > 1
         && !duty.agreedFirst()
-        && !duty.asks().isEmpty()
+        && !duty.questions().isEmpty()
         && sent.answer().equals(Optional.of(duty.answers().get(0).id()))
-        && duty.asks().stream()
+        && duty.questions().stream()
             .filter(
                 question ->
                     question.onlyFor().isEmpty()
@@ -47,7 +47,7 @@ public final class ReturnContent {
             .anyMatch(
                 entry ->
                     entry.isActive()
-                        && entry.what() instanceof FileEvent.FileAttached file
+                        && entry.event() instanceof FileEvent.FileAttached file
                         && file.of().equals(ReviewStepKey.from(sent))
                         && file.agency().equals(sent.agency()));
   }

@@ -72,7 +72,7 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
     return entries.stream()
         .filter(
             known ->
-                known.what() instanceof FileEvent.FileAttached file
+                known.event() instanceof FileEvent.FileAttached file
                     && file.review().equals(Optional.of(review.review())));
   }
 
@@ -151,18 +151,19 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
 
   /** Returns the version that one step has signed off, if it has. */
   public Optional<DocumentVersion> signedOffAt(StepStatus step, String document) {
-    return step.place()
-        .filter(place -> step.state() == StepStatus.State.MET)
-        .filter(place -> approves(step.step(), step.outcome().orElse("")))
-        .flatMap(place -> entries.stream().filter(known -> known.place() == place).findFirst())
+    return step.sequence()
+        .filter(sequence -> step.state() == StepStatus.State.MET)
+        .filter(sequence -> approves(step.step(), step.outcome().orElse("")))
+        .flatMap(
+            sequence -> entries.stream().filter(known -> known.sequence() == sequence).findFirst())
         .flatMap(known -> named(known, document));
   }
 
   /** Returns the version of a document that an entry names. */
   public Optional<DocumentVersion> named(KnownEntry known, String document) {
-    Value value = known.what().answers().get(document);
+    Value value = known.event().answers().get(document);
     return value != null && value.open() instanceof Value.Document named
-        ? version(document, DocumentBinder.agencyOf(known.what()), named.version())
+        ? version(document, DocumentBinder.agencyOf(known.event()), named.version())
             .filter(version -> !version.isErased())
         : Optional.empty();
   }
@@ -173,12 +174,12 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
     Optional<DocumentVersion> returned = Optional.empty();
     for (KnownEntry known : entries) {
       if (!known.isActive()
-          || !(known.what() instanceof StepEvent event)
+          || !(known.event() instanceof StepEvent event)
           || !event.review().equals(review.review())) {
         continue;
       }
-      Optional<String> outcome = ReviewJournalIndex.outcomeOf(known.what());
-      if (outcome.isEmpty() && !(known.what() instanceof ProgressEvent.StepDone)) {
+      Optional<String> outcome = ReviewJournalIndex.outcomeOf(known.event());
+      if (outcome.isEmpty() && !(known.event() instanceof ProgressEvent.StepDone)) {
         continue;
       }
       Optional<Step> signOff = review.type().step(event.step()).filter(signOffs::contains);
@@ -219,10 +220,11 @@ public record ReviewDocuments(ReviewStatus review, List<KnownEntry> entries) {
             .flatMap(
                 signed ->
                     latest(document.id(), Optional.empty())
-                        .filter(latest -> latest.place() > step.place().orElseThrow())
+                        .filter(latest -> latest.sequence() > step.sequence().orElseThrow())
                         .map(latest -> notSignedOff(document, step, signed, latest)))
             .ifPresent(
-                reason -> found.add(new Assessment.Attention(step.place().orElseThrow(), reason)));
+                reason ->
+                    found.add(new Assessment.Attention(step.sequence().orElseThrow(), reason)));
       }
     }
     return found;

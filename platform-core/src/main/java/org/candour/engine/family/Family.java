@@ -61,7 +61,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
   private static Family replay(List<JournalEntry> journal, Instant knownAt, boolean keepRemoved) {
     Family family = unknown();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof FamilyEvent event
+      if (entry.event() instanceof FamilyEvent event
           && entry.effective()
           && !entry.metadata().recorded().isAfter(knownAt)
           && !(keepRemoved && event instanceof FamilyEvent.RelativeRemoved)) {
@@ -128,7 +128,7 @@ public record Family(FamilyMember subject, List<FamilyMember> relatives) {
       return Optional.empty();
     }
     return Optional.of(
-        detail.validate(value).isEmpty() ? value : new Value.Text(fact.words(value)));
+        detail.validate(value).isEmpty() ? value : new Value.Text(fact.displayText(value)));
   }
 
   /** Returns only what an agency needs in order to search its records. */

@@ -38,7 +38,7 @@ public record FamilyMember(String id, Map<String, Value> details) {
 
   private static boolean isKnown(Value value) {
     return !(value instanceof Value.NotKnown || value instanceof Value.Erased)
-        && !value.words().isBlank();
+        && !value.displayText().isBlank();
   }
 
   /** Returns a copy with these details added, replaced or cleared. */
@@ -166,7 +166,7 @@ public record FamilyMember(String id, Map<String, Value> details) {
             .map(String::strip)
             .filter(name -> !name.isEmpty())
             .toList(),
-        born().filter(day -> !isUnborn()).map(Value::words));
+        born().filter(day -> !isUnborn()).map(Value::displayText));
   }
 
   private Optional<Link> link(String relationship, String to) {
@@ -180,6 +180,6 @@ public record FamilyMember(String id, Map<String, Value> details) {
   }
 
   private Optional<String> text(String detail) {
-    return Optional.ofNullable(details.get(detail)).map(value -> value.words().strip());
+    return Optional.ofNullable(details.get(detail)).map(value -> value.displayText().strip());
   }
 }

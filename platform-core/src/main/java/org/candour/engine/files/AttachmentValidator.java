@@ -125,7 +125,7 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
                   "Files for “"
                       + step.name()
                       + "” can only be attached by "
-                      + owner.said()
+                      + owner.displayText()
                       + " or the business unit.")
               .withRemedy("Ask one of them to attach it, or attach it to the case as a whole."));
     }
@@ -144,8 +144,8 @@ public record AttachmentValidator(Authority authority, PersonId person, Validati
     }
     Optional<KnownEntry> before =
         KnownEntry.upTo(java.time.Instant.MAX, journal).stream()
-            .filter(known -> known.place() == file.replaces().get())
-            .filter(known -> known.isActive() && targetOf(known.what()).equals(targetOf(event)))
+            .filter(known -> known.sequence() == file.replaces().get())
+            .filter(known -> known.isActive() && targetOf(known.event()).equals(targetOf(event)))
             .findFirst();
     if (before.isEmpty()) {
       result.addViolation(

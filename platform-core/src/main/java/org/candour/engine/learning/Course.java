@@ -60,7 +60,7 @@ public final class Course {
   public List<String> findings() {
     List<String> findings = List.of();
     for (KnownEntry known : entries) {
-      if (known.isActive() && known.what() instanceof LearningEvent.CourseFindingsLinked linked) {
+      if (known.isActive() && known.event() instanceof LearningEvent.CourseFindingsLinked linked) {
         findings = linked.findings();
       }
     }
@@ -74,10 +74,10 @@ public final class Course {
   private static List<Participant> participants(Stream<KnownEntry> from) {
     return from.flatMap(
             known ->
-                known.what() instanceof LearningEvent.ParticipantAdded added
+                known.event() instanceof LearningEvent.ParticipantAdded added
                     ? Stream.of(
                         new Participant(
-                            known.place(),
+                            known.sequence(),
                             added.text(LearningEvent.PARTICIPANT),
                             added.text(LearningEvent.PARTICIPANT_EMAIL),
                             added.text(LearningEvent.MANAGER_EMAIL)))
@@ -110,7 +110,7 @@ public final class Course {
         .filter(
             known ->
                 known.isActive()
-                    && known.what() instanceof LearningEvent.SurveySent sent
+                    && known.event() instanceof LearningEvent.SurveySent sent
                     && sent.audience() == audience)
         .map(KnownEntry::entry)
         .toList();

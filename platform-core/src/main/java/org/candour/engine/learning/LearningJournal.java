@@ -34,13 +34,13 @@ public final class LearningJournal {
   public LearningJournal(List<JournalEntry> journal) {
     this.journal = journal;
     this.all = KnownEntry.upTo(Instant.MAX, journal);
-    this.entries = all.stream().filter(known -> known.what() instanceof LearningEvent).toList();
+    this.entries = all.stream().filter(known -> known.event() instanceof LearningEvent).toList();
   }
 
   private <E> Stream<E> events(Class<E> kind) {
     return entries.stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(kind::isInstance)
         .map(kind::cast);
   }
@@ -57,12 +57,12 @@ public final class LearningJournal {
         latest(events(FindingClassified.class), FindingClassified::finding);
     List<ReviewFinding> findings = new ArrayList<>();
     for (KnownEntry known : entries) {
-      if (known.isActive() && known.what() instanceof FindingRecorded recorded) {
+      if (known.isActive() && known.event() instanceof FindingRecorded recorded) {
         FindingClassified classification = filed.get(recorded.finding());
         if (classification != null) {
           findings.add(
               new ReviewFinding(
-                  known.place(),
+                  known.sequence(),
                   known.happened().day(),
                   recorded.text(LearningEvent.FINDING),
                   classification));
@@ -83,9 +83,9 @@ public final class LearningJournal {
   }
 
   /** Returns the day on which the entry with this sequence number happened. */
-  public LocalDate dayOf(long place) {
+  public LocalDate dayOf(long sequence) {
     return all.stream()
-        .filter(known -> known.place() == place)
+        .filter(known -> known.sequence() == sequence)
         .findFirst()
         .orElseThrow()
         .happened()
@@ -165,7 +165,7 @@ public final class LearningJournal {
     return new Course(
         review,
         entries.stream()
-            .filter(known -> ((LearningEvent) known.what()).review().equals(review))
+            .filter(known -> ((LearningEvent) known.event()).review().equals(review))
             .toList());
   }
 }

@@ -6,11 +6,11 @@ import org.candour.domain.journal.LearningEvent;
 /**
  * Something that a review or matter found.
  *
- * @param place the sequence number of the entry that recorded it
+ * @param sequence the sequence number of the entry that recorded it
  * @param text empty if it has been erased
  */
 public record ReviewFinding(
-    long place, LocalDate day, String text, LearningEvent.FindingClassified filed) {
+    long sequence, LocalDate day, String text, LearningEvent.FindingClassified filed) {
   public String id() {
     return filed.finding();
   }

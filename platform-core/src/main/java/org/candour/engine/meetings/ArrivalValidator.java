@@ -66,17 +66,17 @@ record ArrivalValidator(
   private Reason noSeatReason(List<SeatingResult> answers) {
     SeatingResult nearest =
         answers.stream().filter(SeatingResult::seated).findFirst().orElse(answers.get(0));
-    String says =
+    String message =
         nearest.seated()
-            ? "This person can attend, but not as " + describeCapacity() + ". " + nearest.says()
-            : nearest.says();
+            ? "This person can attend, but not as " + describeCapacity() + ". " + nearest.message()
+            : nearest.message();
     String first =
         meeting.items().isEmpty() && hasSeatsForSomeCases()
             ? "Put the case on the agenda first. "
             : "";
     return new Reason(
         Reason.Kind.RULE,
-        says,
+        message,
         Optional.of(
             first
                 + "Record them as invited, presenting or in attendance, or add them to"
@@ -89,7 +89,7 @@ record ArrivalValidator(
   }
 
   private String describeCapacity() {
-    return arrived.as().words() + arrived.seat().map(s -> " in that place").orElse("");
+    return arrived.as().displayText() + arrived.seat().map(s -> " in that place").orElse("");
   }
 
   private boolean fits(SeatingResult answer) {

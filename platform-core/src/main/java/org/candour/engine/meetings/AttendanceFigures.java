@@ -33,7 +33,7 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
       boolean here = persons.contains(person);
       boolean sent =
           invitee
-              .said()
+              .reply()
               .flatMap(meetingAnswered -> meetingAnswered.deputy())
               .filter(persons::contains)
               .isPresent();
@@ -68,7 +68,7 @@ public record AttendanceFigures(BodyFile bodyFile, Instant now) {
   private Stream<String> meetings() {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(MeetingCalled.class::isInstance)
         .map(called -> ((MeetingCalled) called).meeting());
   }

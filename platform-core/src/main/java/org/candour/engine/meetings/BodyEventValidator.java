@@ -256,10 +256,12 @@ record BodyEventValidator(
   private void validateCorrection(Corrected corrected) {
     Optional<KnownEntry> known =
         KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-            .filter(k -> k.place() == corrected.place())
+            .filter(k -> k.sequence() == corrected.place())
             .findFirst();
     boolean may =
-        known.map(k -> k.what() instanceof Arrived || k.what() instanceof ChairTaken).orElse(false);
+        known
+            .map(k -> k.event() instanceof Arrived || k.event() instanceof ChairTaken)
+            .orElse(false);
     if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
       result.addViolation(
           Reason.integrity("place", "You can only withdraw a record of who arrived or who chaired.")

@@ -33,7 +33,7 @@ public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
     Authority authority =
         Authority.at(proposal.now(), bodyFile.frameworks(), bodyFile.appointments());
     OverrideContext override = OverrideContext.of(proposal, authority);
-    for (JournalEvent event : proposal.what()) {
+    for (JournalEvent event : proposal.events()) {
       ValidationResult result = new ValidationResult(proposal);
       new BodyEventValidator(current, framework.get(), authority, proposal, result).validate(event);
       refused.addAll(result.refusals(override));
@@ -51,14 +51,14 @@ public record BodyProposalValidator(BodyFile bodyFile, Proposal proposal) {
   /** Duties that belong to no body are stored in a body journal with no body. */
   private boolean hasBody(Framework framework) {
     return bodyFile.body().equals(BodyFile.NO_BODY)
-        ? proposal.what().stream().allMatch(DutyValidator::isAboutDuties)
+        ? proposal.events().stream().allMatch(DutyValidator::isAboutDuties)
         : framework.body(bodyFile.body()).isPresent() || isRetentionOnly();
   }
 
   /** Retention and erasure still apply to the meetings of a body that no longer exists. */
   private boolean isRetentionOnly() {
     return !bodyFile.journal().isEmpty()
-        && proposal.what().stream()
+        && proposal.events().stream()
             .allMatch(event -> event instanceof RetentionEvent || event instanceof ValuesErased);
   }
 }

@@ -61,7 +61,7 @@ public final class BusinessAgenda {
             .sorted(Comparator.comparing(meeting -> meeting.startsAt().start()))
             .toList();
     for (KnownEntry entry : known) {
-      subject(entry.what())
+      subject(entry.event())
           .ifPresent(
               of -> entriesByItem.computeIfAbsent(of.item(), id -> new ArrayList<>()).add(entry));
     }
@@ -72,7 +72,7 @@ public final class BusinessAgenda {
           .ifPresent(rules -> rules.agenda().items().forEach(item -> addStanding(item, meeting)));
     }
     for (KnownEntry entry : known) {
-      if (entry.isActive() && entry.what() instanceof ItemRaised raised) {
+      if (entry.isActive() && entry.event() instanceof ItemRaised raised) {
         addRaised(raised, entry.entry());
       }
     }
@@ -114,44 +114,44 @@ public final class BusinessAgenda {
   /** Returns the link for watching a meeting, unless there is none or it was erased. */
   public Optional<String> stream(String meeting) {
     return latest(meeting, StreamLinked.class)
-        .map(entry -> BusinessEvent.text(entry.what(), BusinessEvent.LINK))
+        .map(entry -> BusinessEvent.text(entry.event(), BusinessEvent.LINK))
         .filter(JoiningLink::isValid);
   }
 
   /** Returns the entry that last published a meeting, unless it has been taken down since. */
   public Optional<JournalEntry> publication(String meeting) {
     return latest(meeting, MeetingPublished.class)
-        .filter(entry -> ((MeetingPublished) entry.what()).published())
+        .filter(entry -> ((MeetingPublished) entry.event()).published())
         .map(KnownEntry::entry);
   }
 
   /**
    * A question from the public.
    *
-   * @param place the sequence number of its entry
+   * @param sequence the sequence number of its entry
    * @param response empty until it is answered
    */
   public record Question(
-      long place, EventTime received, String asker, String text, String response) {}
+      long sequence, EventTime received, String asker, String text, String response) {}
 
   public List<Question> questions(String meeting) {
     return entries(meeting, QuestionReceived.class)
         .map(
             entry ->
                 new Question(
-                    entry.place(),
+                    entry.sequence(),
                     entry.happened(),
-                    BusinessEvent.text(entry.what(), BusinessEvent.ASKER),
-                    BusinessEvent.text(entry.what(), BusinessEvent.QUESTION),
-                    response(meeting, entry.place())))
+                    BusinessEvent.text(entry.event(), BusinessEvent.ASKER),
+                    BusinessEvent.text(entry.event(), BusinessEvent.QUESTION),
+                    response(meeting, entry.sequence())))
         .toList();
   }
 
   private String response(String meeting, long question) {
     return entries(meeting, QuestionAnswered.class)
-        .filter(entry -> ((QuestionAnswered) entry.what()).place() == question)
+        .filter(entry -> ((QuestionAnswered) entry.event()).place() == question)
         .reduce((earlier, later) -> later)
-        .map(entry -> BusinessEvent.text(entry.what(), BusinessEvent.RESPONSE))
+        .map(entry -> BusinessEvent.text(entry.event(), BusinessEvent.RESPONSE))
         .orElse("");
   }
 
@@ -160,16 +160,16 @@ public final class BusinessAgenda {
    * down since.
    */
   public Optional<JournalEntry> submission(String meeting) {
-    long published = latest(meeting, MeetingPublished.class).map(KnownEntry::place).orElse(0L);
+    long published = latest(meeting, MeetingPublished.class).map(KnownEntry::sequence).orElse(0L);
     return latest(meeting, BusinessEvent.MeetingSubmitted.class)
-        .filter(entry -> entry.place() > published && !cancelled.contains(meeting))
+        .filter(entry -> entry.sequence() > published && !cancelled.contains(meeting))
         .map(KnownEntry::entry);
   }
 
   /** Returns who has been asked to confirm and publish a meeting. */
   public Optional<PersonId> checker(String meeting) {
     return submission(meeting)
-        .map(entry -> ((BusinessEvent.MeetingSubmitted) entry.what()).checker());
+        .map(entry -> ((BusinessEvent.MeetingSubmitted) entry.event()).checker());
   }
 
   private Optional<KnownEntry> latest(String meeting, Class<? extends BusinessEvent> kind) {
@@ -178,14 +178,14 @@ public final class BusinessAgenda {
 
   private Stream<KnownEntry> entries(String meeting, Class<? extends BusinessEvent> kind) {
     return known.stream()
-        .filter(entry -> entry.isActive() && kind.isInstance(entry.what()))
-        .filter(entry -> kind.cast(entry.what()).namedMeeting().equals(Optional.of(meeting)));
+        .filter(entry -> entry.isActive() && kind.isInstance(entry.event()))
+        .filter(entry -> kind.cast(entry.event()).namedMeeting().equals(Optional.of(meeting)));
   }
 
   private Stream<MeetingCalled> called() {
     return known.stream()
-        .filter(entry -> entry.isActive() && entry.what() instanceof MeetingCalled)
-        .map(entry -> MeetingReader.moved((MeetingCalled) entry.what(), known));
+        .filter(entry -> entry.isActive() && entry.event() instanceof MeetingCalled)
+        .map(entry -> MeetingReader.moved((MeetingCalled) entry.event(), known));
   }
 
   private record Subject(String meeting, String item) {}
@@ -201,7 +201,7 @@ public final class BusinessAgenda {
 
   private List<KnownEntry> entriesAt(String item, Predicate<String> meeting) {
     return entriesByItem.getOrDefault(item, List.of()).stream()
-        .filter(entry -> meeting.test(subject(entry.what()).orElseThrow().meeting()))
+        .filter(entry -> meeting.test(subject(entry.event()).orElseThrow().meeting()))
         .toList();
   }
 
@@ -263,7 +263,7 @@ public final class BusinessAgenda {
   private Instant cancelledAt(String meeting) {
     return known.stream()
         .filter(
-            entry -> entry.what() instanceof MeetingCalledOff off && off.meeting().equals(meeting))
+            entry -> entry.event() instanceof MeetingCalledOff off && off.meeting().equals(meeting))
         .map(entry -> entry.entry().metadata().recorded())
         .findFirst()
         .orElseThrow();
@@ -311,9 +311,9 @@ public final class BusinessAgenda {
     List<JournalEntry> papers = new ArrayList<>();
     for (KnownEntry entry :
         entriesAt(origin.id(), at -> visited.contains(at) || cancelled.contains(at))) {
-      if (entry.isActive() && entry.what() instanceof ItemChanged changed) {
+      if (entry.isActive() && entry.event() instanceof ItemChanged changed) {
         details = BusinessItem.Details.of(changed, changed.business(), changed.inPublic());
-      } else if (entry.isActive() && entry.what() instanceof PaperAttached) {
+      } else if (entry.isActive() && entry.event() instanceof PaperAttached) {
         papers.add(entry.entry());
       }
     }

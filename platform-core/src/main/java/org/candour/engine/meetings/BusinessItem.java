@@ -62,7 +62,7 @@ public record BusinessItem(
   }
 
   private Optional<ItemRaised> raising() {
-    return raised.map(entry -> (ItemRaised) entry.what());
+    return raised.map(entry -> (ItemRaised) entry.event());
   }
 
   /** Returns the case or matter that the item is about. */
@@ -83,7 +83,7 @@ public record BusinessItem(
   public <T> List<T> events(Class<T> kind) {
     return entries.stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(kind::isInstance)
         .map(kind::cast)
         .toList();

@@ -44,7 +44,7 @@ record BusinessValidator(
     return event instanceof BusinessEvent
         || (event instanceof Corrected corrected
             && target(corrected)
-                .filter(entry -> entry.what() instanceof BusinessEvent)
+                .filter(entry -> entry.event() instanceof BusinessEvent)
                 .isPresent());
   }
 
@@ -234,7 +234,7 @@ record BusinessValidator(
 
   private void validateWithdrawal(Corrected corrected, KnownEntry target) {
     requireBusinessUnit();
-    JournalEvent event = target.what();
+    JournalEvent event = target.event();
     boolean withdrawable =
         event instanceof ItemClosed
             || event instanceof MotionPut
@@ -264,7 +264,7 @@ record BusinessValidator(
 
   private Optional<KnownEntry> target(Corrected corrected) {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-        .filter(entry -> entry.place() == corrected.place())
+        .filter(entry -> entry.sequence() == corrected.place())
         .findFirst();
   }
 

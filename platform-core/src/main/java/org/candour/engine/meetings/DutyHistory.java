@@ -95,14 +95,14 @@ public record DutyHistory(
     List<Held> held = new ArrayList<>();
     Map<String, List<Occurrences.Time>> done = new HashMap<>();
     for (KnownEntry known : all) {
-      if (known.isActive() && known.what() instanceof MeetingCalled called) {
+      if (known.isActive() && known.event() instanceof MeetingCalled called) {
         MeetingCalled meetingCalled = MeetingReader.moved(called, all);
         boolean ahead = !meetingCalled.startsAt().day().isBefore(today);
         if (!calledOff.contains(meetingCalled.meeting())
             && (ahead || attended.contains(meetingCalled.meeting()))) {
           held.add(new Held(meetingCalled.startsAt().day(), meetingCalled.mode()));
         }
-      } else if (known.isActive() && known.what() instanceof DutyDone dutyDone) {
+      } else if (known.isActive() && known.event() instanceof DutyDone dutyDone) {
         done.computeIfAbsent(dutyDone.duty(), d -> new ArrayList<>())
             .add(Occurrences.Time.on(known.happened().day()));
       }
@@ -113,7 +113,7 @@ public record DutyHistory(
   private static Set<String> attended(List<KnownEntry> all) {
     return all.stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(Arrived.class::isInstance)
         .map(event -> ((Arrived) event).meeting())
         .collect(Collectors.toSet());

@@ -84,14 +84,14 @@ record DutyValidator(
                   "“"
                       + duty.name()
                       + "” can only be recorded by "
-                      + owner.said()
+                      + owner.displayText()
                       + ". Your role does not include this task.")
               .withRule(duty.rule())
               .withRemedy(
                   isBusinessUnit()
                       ? "If it has already been done, record it as a past event with the date."
                       : "Ask "
-                          + owner.said()
+                          + owner.displayText()
                           + ", or ask the business unit to record it if it has been done."));
     }
   }
@@ -102,7 +102,7 @@ record DutyValidator(
         effectiveEntries()
             .filter(known -> known.happened().day().equals(day))
             .anyMatch(
-                known -> known.what() instanceof DutyDone d && d.duty().equals(dutyDone.duty()));
+                known -> known.event() instanceof DutyDone d && d.duty().equals(dutyDone.duty()));
     if (alreadyRecorded) {
       result.addViolation(
           Reason.integrity(
@@ -133,18 +133,18 @@ record DutyValidator(
         .filter(recurring -> recurring.id().equals(dutyDone.duty()))
         .map(RecurringObligation::expected)
         .filter(expected -> expected.state() == ExpectedOccurrence.State.OVERDUE)
-        .forEach(expected -> result.flagLate(duty.rule(), expected.says()));
+        .forEach(expected -> result.flagLate(duty.rule(), expected.message()));
   }
 
   /** Returns whether the correction targets a duty entry, or could only be meant for one. */
   boolean targetsDuty(Corrected corrected) {
     return bodyFile.body().equals(BodyFile.NO_BODY)
-        || known(corrected).filter(known -> known.what() instanceof DutyDone).isPresent();
+        || known(corrected).filter(known -> known.event() instanceof DutyDone).isPresent();
   }
 
   private Optional<KnownEntry> known(Corrected corrected) {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
-        .filter(known -> known.place() == corrected.place())
+        .filter(known -> known.sequence() == corrected.place())
         .findFirst();
   }
 
@@ -156,7 +156,7 @@ record DutyValidator(
               .withRemedy("Select an entry from the history."));
       return;
     }
-    if (!(known.get().what() instanceof DutyDone)) {
+    if (!(known.get().event() instanceof DutyDone)) {
       result.addViolation(
           Reason.integrity("place", "That entry is not a completed recurring task.")
               .withRemedy("Select a completed task. An erasure cannot be withdrawn."));

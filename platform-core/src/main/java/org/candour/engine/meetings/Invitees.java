@@ -38,13 +38,13 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
    * An expected attendee.
    *
    * @param seats the names of their seats; empty if they are invited to an item
-   * @param said their reply, including any deputy; empty if they have not replied
+   * @param reply their reply, including any deputy; empty if they have not replied
    * @param deputies the people appointed to deputise for them
    */
   public record Invitee(
       PersonId person,
       List<String> seats,
-      Optional<MeetingAnswered> said,
+      Optional<MeetingAnswered> reply,
       List<PersonId> deputies) {
     public Invitee {
       seats = List.copyOf(seats);
@@ -53,7 +53,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
 
     /** Returns whether they have sent apologies. */
     public boolean apologises() {
-      return said.filter(meetingAnswered -> !meetingAnswered.comes()).isPresent();
+      return reply.filter(meetingAnswered -> !meetingAnswered.comes()).isPresent();
     }
   }
 
@@ -89,7 +89,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   private Stream<MeetingAnswered> answered() {
     return KnownEntry.upTo(Instant.MAX, bodyFile.journal()).stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(
             event ->
                 event instanceof MeetingAnswered meetingAnswered
@@ -169,7 +169,7 @@ public record Invitees(BodyFile bodyFile, MeetingStatus meeting) {
   private Map<PersonId, MeetingAnswered> latestReplies() {
     Map<PersonId, MeetingAnswered> replies = new HashMap<>();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {
-      JournalEvent event = known.what();
+      JournalEvent event = known.event();
       if (known.isActive()
           && event instanceof MeetingAnswered meetingAnswered
           && isThisMeeting(meetingAnswered.meeting())) {

@@ -31,7 +31,7 @@ public record MeetingDetails(String link, String place, Optional<Integer> minute
   public static MeetingDetails of(String meeting, List<JournalEntry> journal) {
     return journal.stream()
         .filter(JournalEntry::effective)
-        .map(JournalEntry::what)
+        .map(JournalEntry::event)
         .filter(event -> event instanceof MeetingLinked linked && linked.meeting().equals(meeting))
         .reduce((earlier, later) -> later)
         .map(event -> fromAnswers(event.answers()))

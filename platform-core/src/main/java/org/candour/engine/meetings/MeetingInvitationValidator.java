@@ -67,7 +67,7 @@ record MeetingInvitationValidator(
     } else if (invitee.isPresent()
         && meetingAnswered
             .deputy()
-            .filter(who -> !invitee.get().deputies().contains(who))
+            .filter(person -> !invitee.get().deputies().contains(person))
             .isPresent()) {
       result.addViolation(
           Reason.integrity("deputy", "That person is not a deputy for this member.")

@@ -43,7 +43,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
             .filter(KnownEntry::isActive)
             .toList();
     return known.stream()
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(MeetingCalled.class::isInstance)
         .map(MeetingCalled.class::cast)
         .filter(c -> c.meeting().equals(meeting))
@@ -55,7 +55,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   static MeetingCalled moved(MeetingCalled called, List<KnownEntry> known) {
     return known.stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(MeetingMoved.class::isInstance)
         .map(MeetingMoved.class::cast)
         .filter(moved -> moved.meeting().equals(called.meeting()))
@@ -68,7 +68,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   static Set<String> cancelled(List<KnownEntry> known) {
     return known.stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(MeetingCalledOff.class::isInstance)
         .map(off -> ((MeetingCalledOff) off).meeting())
         .collect(Collectors.toUnmodifiableSet());
@@ -107,7 +107,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   private static List<ItemListed> listed(MeetingCalled called, List<KnownEntry> known) {
     return known.stream()
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(ItemListed.class::isInstance)
         .map(ItemListed.class::cast)
         .filter(i -> i.meeting().equals(called.meeting()))
@@ -165,7 +165,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
             bodyFile.body(),
             called.meeting(),
             listed.item(),
-            known.get(known.size() - 1).place(),
+            known.get(known.size() - 1).sequence(),
             "",
             presence.chair(),
             present,
@@ -181,7 +181,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
         listed.review(),
         listed.step(),
         new QuorumRules(constitution).evaluate(sitting, facts).verdict(),
-        chair.says(sitting),
+        chair.message(sitting),
         chair.designated(bodyFile.appointments(), day).filter(person -> !aside.contains(person)),
         chair.eligibleChairs(sitting),
         chair.against(sitting),
@@ -194,10 +194,10 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   private static List<PersonId> invited(ItemListed listed, List<KnownEntry> known) {
     Set<PersonId> invited = new LinkedHashSet<>();
     for (KnownEntry entry : known) {
-      if (entry.what() instanceof Invited otherInvited
+      if (entry.event() instanceof Invited otherInvited
           && otherInvited.item().equals(listed.item())) {
         invited.add(otherInvited.person());
-      } else if (entry.what() instanceof InvitationEnded invitationEnded
+      } else if (entry.event() instanceof InvitationEnded invitationEnded
           && invitationEnded.item().equals(listed.item())) {
         invited.remove(invitationEnded.person());
       }
@@ -217,7 +217,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
   /** An interest applies to the whole of one item at one meeting, whenever it was declared. */
   private static Set<PersonId> interests(ItemListed listed, List<KnownEntry> known) {
     return known.stream()
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(InterestDeclared.class::isInstance)
         .map(InterestDeclared.class::cast)
         .filter(i -> i.meeting().equals(listed.meeting()) && i.item().equals(listed.item()))
@@ -227,7 +227,7 @@ public record MeetingReader(BodyFile bodyFile, Instant at) {
 
   private static Optional<String> concluded(ItemListed listed, List<KnownEntry> known) {
     return known.stream()
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(ItemConcluded.class::isInstance)
         .map(ItemConcluded.class::cast)
         .filter(c -> c.meeting().equals(listed.meeting()) && c.item().equals(listed.item()))

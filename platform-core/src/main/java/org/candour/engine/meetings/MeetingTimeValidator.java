@@ -76,7 +76,7 @@ record MeetingTimeValidator(BodyFile bodyFile, Proposal proposal, ValidationResu
           Reason.integrity(
                   "happened",
                   "This meeting is booked for "
-                      + meeting.startsAt().words()
+                      + meeting.startsAt().displayText()
                       + ", so you cannot record a decision before then.")
               .withRemedy(
                   "Record it once the meeting has started. If it started earlier, change"

@@ -23,9 +23,9 @@ public record MinutesConfirmers(BodyFile bodyFile, MeetingStatus meeting) {
         .filter(KnownEntry::isActive)
         .filter(
             k ->
-                k.what() instanceof ChairTaken chairTaken
+                k.event() instanceof ChairTaken chairTaken
                     && chairTaken.meeting().equals(meeting.meeting()))
-        .map(k -> ((ChairTaken) k.what()).person());
+        .map(k -> ((ChairTaken) k.event()).person());
   }
 
   /**

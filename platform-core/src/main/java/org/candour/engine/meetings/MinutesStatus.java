@@ -24,12 +24,12 @@ public record MinutesStatus(List<Submission> sent) {
   /**
    * One submission of the minutes.
    *
-   * @param place the sequence number of its entry
+   * @param sequence the sequence number of its entry
    * @param texts the text written in addition to the recorded facts, by section
    * @param answer the chair's response; empty if it is pending or the minutes were sent again
    */
   public record Submission(
-      long place,
+      long sequence,
       Instant at,
       PersonId by,
       PersonId chair,
@@ -56,22 +56,22 @@ public record MinutesStatus(List<Submission> sent) {
     List<Submission> sent = new ArrayList<>();
     for (JournalEntry entry : journal) {
       if (entry.effective()
-          && entry.what() instanceof MinutesSent minutesSent
+          && entry.event() instanceof MinutesSent minutesSent
           && minutesSent.meeting().equals(meeting)) {
         sent.add(
             new Submission(
-                entry.place(),
+                entry.sequence(),
                 entry.metadata().recorded(),
                 entry.metadata().by().person(),
                 minutesSent.chair(),
                 minutesSent.answers(),
                 Optional.empty()));
       } else if (entry.effective()
-          && entry.what() instanceof MinutesAnswered minutesAnswered
+          && entry.event() instanceof MinutesAnswered minutesAnswered
           && minutesAnswered.meeting().equals(meeting)) {
         sent.replaceAll(
             submission ->
-                submission.place() == minutesAnswered.place()
+                submission.sequence() == minutesAnswered.place()
                     ? answered(submission, minutesAnswered, entry)
                     : submission);
       }
@@ -87,7 +87,7 @@ public record MinutesStatus(List<Submission> sent) {
             ? text.text()
             : "";
     return new Submission(
-        sent.place(),
+        sent.sequence(),
         sent.at(),
         sent.by(),
         sent.chair(),

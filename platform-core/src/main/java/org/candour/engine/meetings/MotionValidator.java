@@ -12,12 +12,12 @@ record MotionValidator(BusinessSitting sitting, ValidationResult result) {
   void validate(MotionPut motion) {
     result.addViolation(sitting.obstacles());
     if (sitting.quorum().verdict().allows()) {
-      result.note(sitting.rules().quorumRule(), sitting.quorum().verdict().says());
+      result.note(sitting.rules().quorumRule(), sitting.quorum().verdict().message());
     }
     sitting
         .chair()
         .chosen(sitting.sitting())
-        .ifPresent(says -> result.note(sitting.rules().chairRule(), says));
+        .ifPresent(message -> result.note(sitting.rules().chairRule(), message));
     VoteVerdict verdict = sitting.count(motion.sitting().votes());
     verdict
         .refused()
@@ -25,7 +25,7 @@ record MotionValidator(BusinessSitting sitting, ValidationResult result) {
             reason ->
                 result.addViolation(
                     sitting.rules().votingRule().map(reason::withRule).orElse(reason)));
-    result.note(sitting.rules().votingRule(), verdict.says());
+    result.note(sitting.rules().votingRule(), verdict.message());
     if (verdict.state() == VoteVerdict.State.NOT_SET) {
       return;
     }
@@ -37,7 +37,7 @@ record MotionValidator(BusinessSitting sitting, ValidationResult result) {
               "Record a vote or an abstention for: " + Sentence.and(verdict.notVoted()) + "."));
     } else if (motion.carried() != (verdict.state() == VoteVerdict.State.CARRIED)) {
       result.addViolation(
-          Reason.input("carried", "The votes give a different result. " + verdict.says()));
+          Reason.input("carried", "The votes give a different result. " + verdict.message()));
     }
   }
 }

@@ -31,7 +31,7 @@ record Presence(List<Arrived> present, List<Arrived> departed, Optional<PersonId
     Map<PersonId, List<KnownEntry>> byPerson = new LinkedHashMap<>();
     for (KnownEntry k : known) {
       if (!k.happened().start().isAfter(at)) {
-        person(k.what(), meeting)
+        person(k.event(), meeting)
             .ifPresent(person -> byPerson.computeIfAbsent(person, x -> new ArrayList<>()).add(k));
       }
     }
@@ -45,11 +45,11 @@ record Presence(List<Arrived> present, List<Arrived> departed, Optional<PersonId
   private static Optional<PersonId> chair(String meeting, List<KnownEntry> known, Instant at) {
     List<KnownEntry> taken =
         known.stream()
-            .filter(k -> k.what() instanceof ChairTaken c && c.meeting().equals(meeting))
+            .filter(k -> k.event() instanceof ChairTaken c && c.meeting().equals(meeting))
             .filter(k -> !k.happened().start().isAfter(at))
             .toList();
     return inOrder(taken).stream()
-        .map(k -> ((ChairTaken) k.what()).person())
+        .map(k -> ((ChairTaken) k.event()).person())
         .reduce((earlier, later) -> later);
   }
 
@@ -72,8 +72,8 @@ record Presence(List<Arrived> present, List<Arrived> departed, Optional<PersonId
     Optional<Arrived> last = Optional.empty();
     boolean in = false;
     for (KnownEntry move : moves) {
-      in = move.what() instanceof Arrived;
-      last = move.what() instanceof Arrived a ? Optional.of(a) : last;
+      in = move.event() instanceof Arrived;
+      last = move.event() instanceof Arrived a ? Optional.of(a) : last;
     }
     last.ifPresent(in ? here::add : gone::add);
   }

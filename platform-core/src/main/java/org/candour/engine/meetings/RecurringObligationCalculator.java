@@ -104,7 +104,9 @@ public record RecurringObligationCalculator(
   private ExpectedOccurrence withClosure(ExpectedOccurrence expected) {
     return expected.state() == ExpectedOccurrence.State.OPEN
         ? new ExpectedOccurrence(
-            expected.state(), expected.by(), expected.says() + calendar.closedNotice(expected.by()))
+            expected.state(),
+            expected.by(),
+            expected.message() + calendar.closedNotice(expected.by()))
         : expected;
   }
 }

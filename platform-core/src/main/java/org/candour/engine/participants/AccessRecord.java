@@ -95,7 +95,7 @@ public record AccessRecord(
   }
 
   private void read(KnownEntry known) {
-    JournalEvent event = known.what();
+    JournalEvent event = known.event();
     if (event instanceof ConflictDeclared conflictDeclared) {
       conflicts.put(conflictDeclared.person(), known.happened());
       blind.remove(conflictDeclared.person());

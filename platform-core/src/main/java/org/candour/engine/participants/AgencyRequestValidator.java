@@ -97,7 +97,9 @@ public record AgencyRequestValidator(
                     "The deadline for “"
                         + status.step().name()
                         + "” can only be extended by "
-                        + others.stream().map(Owner::said).collect(Collectors.joining(" or "))
+                        + others.stream()
+                            .map(Owner::displayText)
+                            .collect(Collectors.joining(" or "))
                         + ".")
                 .withRule(due.rule())
                 .withRemedy(

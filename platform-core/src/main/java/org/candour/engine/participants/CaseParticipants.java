@@ -52,7 +52,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   public record Involvement(
       Owner owner, String why, InvolvementKind by, ReviewStatus review, Framework framework) {
     /** Returns the reason as a phrase to follow the name of an agency or body. */
-    public String says() {
+    public String message() {
       return by == InvolvementKind.STEP
               || by == InvolvementKind.REVIEWING
               || by == InvolvementKind.MORE_TIME
@@ -67,8 +67,8 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
     }
 
     /** Returns the reason preceded by an agency's name. */
-    public String saysOf(String agency) {
-      return framework.register().agencyName(agency) + " " + says();
+    public String describe(String agency) {
+      return framework.register().agencyName(agency) + " " + message();
     }
   }
 
@@ -214,7 +214,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
         .filter(KnownEntry::isActive)
         .flatMap(
             known ->
-                known.what() instanceof CommentEvent.DraftCirculated round
+                known.event() instanceof CommentEvent.DraftCirculated round
                         && round.review().equals(review.review())
                     ? round.bodies().stream()
                     : Stream.empty())
@@ -242,7 +242,7 @@ public record CaseParticipants(CaseFile caseFile, Assessment whole) {
   private List<JournalEvent> entries(ReviewStatus review) {
     return KnownEntry.upTo(whole.knownAt(), caseFile.journal()).stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(event -> ReviewJournalIndex.reviewOf(event).equals(Optional.of(review.review())))
         .toList();
   }

@@ -15,23 +15,23 @@ import org.candour.engine.validation.SupersededEntryCheck;
 /**
  * A recorded meeting attendance that the person has not yet confirmed or disputed.
  *
- * @param place the sequence number of the entry that relies on the meeting
+ * @param sequence the sequence number of the entry that relies on the meeting
  * @param at when it was recorded
  * @param waits whether the entry counts only after confirmation
  */
-public record UnconfirmedAttendance(PersonId person, long place, Instant at, boolean waits) {
+public record UnconfirmedAttendance(PersonId person, long sequence, Instant at, boolean waits) {
   /** Returns all unconfirmed attendances in a case, except those of each entry's author. */
   public static List<UnconfirmedAttendance> in(List<JournalEntry> journal) {
     List<KnownEntry> known = KnownEntry.upTo(Instant.MAX, journal);
     Set<ResponseKey> responseKeys = new HashSet<>();
     known.stream()
         .filter(KnownEntry::isActive)
-        .filter(k -> k.what() instanceof RecordAnswered)
+        .filter(k -> k.event() instanceof RecordAnswered)
         .forEach(
             k ->
                 responseKeys.add(
                     new ResponseKey(
-                        k.entry().metadata().by().person(), ((RecordAnswered) k.what()).place())));
+                        k.entry().metadata().by().person(), ((RecordAnswered) k.event()).place())));
     SupersededEntryCheck since = new SupersededEntryCheck(known);
     return known.stream()
         .filter(k -> k.isActive() || (k.awaitsConfirmation() && !since.isSuperseded(k)))
@@ -39,15 +39,16 @@ public record UnconfirmedAttendance(PersonId person, long place, Instant at, boo
         .filter(
             unconfirmedAttendance ->
                 !responseKeys.contains(
-                    new ResponseKey(unconfirmedAttendance.person(), unconfirmedAttendance.place())))
+                    new ResponseKey(
+                        unconfirmedAttendance.person(), unconfirmedAttendance.sequence())))
         .toList();
   }
 
-  private record ResponseKey(PersonId person, long place) {}
+  private record ResponseKey(PersonId person, long sequence) {}
 
   private static Stream<UnconfirmedAttendance> of(KnownEntry known) {
     PersonId recorded = known.entry().metadata().by().person();
-    return known.what().basedOnSitting().stream()
+    return known.event().basedOnSitting().stream()
         .flatMap(sitting -> sitting.present().stream())
         .map(Attendee::person)
         .distinct()
@@ -56,7 +57,7 @@ public record UnconfirmedAttendance(PersonId person, long place, Instant at, boo
             person ->
                 new UnconfirmedAttendance(
                     person,
-                    known.place(),
+                    known.sequence(),
                     known.entry().metadata().recorded(),
                     known.awaitsConfirmation()));
   }

@@ -21,10 +21,10 @@ import org.candour.engine.validation.KnownEntry;
  * <p>A request reserves nothing: the link still works for the invited person, and other accounts
  * can wait beside it. It outlasts its link, so that declining one account does not cancel another.
  *
- * @param place of its journal entry, which identifies it
+ * @param sequence of its journal entry, which identifies it
  */
 public record AccountRequest(
-    long place, AccountConfirmationRequested entry, Instant requested, Status status) {
+    long sequence, AccountConfirmationRequested entry, Instant requested, Status status) {
   /** What became of a request. */
   public enum Status {
     PENDING,
@@ -41,21 +41,22 @@ public record AccountRequest(
       if (!known.entry().effective()) {
         continue;
       }
-      if (known.what() instanceof AccountConfirmationRequested entry) {
+      if (known.event() instanceof AccountConfirmationRequested entry) {
         Instant recorded = known.entry().metadata().recorded();
         requests.put(
-            known.place(), new AccountRequest(known.place(), entry, recorded, Status.PENDING));
-      } else if (known.what() instanceof AccountConfirmed confirmed) {
+            known.sequence(),
+            new AccountRequest(known.sequence(), entry, recorded, Status.PENDING));
+      } else if (known.event() instanceof AccountConfirmed confirmed) {
         requests.computeIfPresent(
-            confirmed.request(), (place, request) -> request.settle(Status.CONFIRMED));
-      } else if (known.what() instanceof AccountDeclined declined) {
+            confirmed.request(), (sequence, request) -> request.settle(Status.CONFIRMED));
+      } else if (known.event() instanceof AccountDeclined declined) {
         requests.computeIfPresent(
-            declined.request(), (place, request) -> request.settle(Status.DECLINED));
-      } else if (known.what() instanceof InvitationAccepted accepted) {
+            declined.request(), (sequence, request) -> request.settle(Status.DECLINED));
+      } else if (known.event() instanceof InvitationAccepted accepted) {
         lapse(requests, accepted.invited());
-      } else if (known.what() instanceof AccountChanged changed) {
+      } else if (known.event() instanceof AccountChanged changed) {
         lapse(requests, changed.invited());
-      } else if (known.what() instanceof InvitationWithdrawn withdrawn) {
+      } else if (known.event() instanceof InvitationWithdrawn withdrawn) {
         lapse(requests, withdrawn.person());
       }
     }
@@ -64,12 +65,12 @@ public record AccountRequest(
 
   private static void lapse(Map<Long, AccountRequest> requests, PersonId invited) {
     requests.replaceAll(
-        (place, request) ->
+        (sequence, request) ->
             request.invited().equals(invited) ? request.settle(Status.LAPSED) : request);
   }
 
   private AccountRequest settle(Status outcome) {
-    return isPending() ? new AccountRequest(place, entry, requested, outcome) : this;
+    return isPending() ? new AccountRequest(sequence, entry, requested, outcome) : this;
   }
 
   public boolean isPending() {

@@ -10,14 +10,14 @@ import org.candour.domain.journal.AppointmentEvent.AppointmentEnded;
  * An appointment's current status, from the journal.
  *
  * @param id the id by which entries refer to it
- * @param place the sequence number of the entry that made it
+ * @param sequence the sequence number of the entry that made it
  * @param declared the declarations made about the person at the time
  * @param ended how it was ended early, if it was
  * @param withdrawn whether it was entered by mistake and withdrawn, in which case it never applied
  */
 public record AppointmentStatus(
     String id,
-    long place,
+    long sequence,
     Appointment appointment,
     Map<String, Value> declared,
     Optional<Ended> ended,
@@ -28,7 +28,7 @@ public record AppointmentStatus(
 
   /** Returns a copy with different appointment details. */
   AppointmentStatus withAppointment(Appointment now) {
-    return new AppointmentStatus(id, place, now, declared, ended, withdrawn);
+    return new AppointmentStatus(id, sequence, now, declared, ended, withdrawn);
   }
 
   /** Returns whether it is reserved for an invitee. It has no holder until they accept. */
@@ -37,5 +37,5 @@ public record AppointmentStatus(
   }
 
   /** Why an appointment ended early, and the sequence number of that entry. */
-  public record Ended(long place, AppointmentEnded.Because because) {}
+  public record Ended(long sequence, AppointmentEnded.Because because) {}
 }

@@ -254,7 +254,7 @@ public record AppointmentValidator(Nomination nomination, ValidationResult resul
     return "the place “" + seat.name() + "” on " + body.name();
   }
 
-  static Reason refusal(Optional<Rule> rule, String field, String says, String remedy) {
-    return new Reason(Reason.Kind.RULE, says, Optional.of(remedy), rule, Optional.of(field));
+  static Reason refusal(Optional<Rule> rule, String field, String message, String remedy) {
+    return new Reason(Reason.Kind.RULE, message, Optional.of(remedy), rule, Optional.of(field));
   }
 }

@@ -30,7 +30,7 @@ public record Directory(List<Organisation> all) {
     Map<String, Organisation> byId = new HashMap<>();
     for (JournalEntry entry : journal) {
       if (entry.effective()
-          && entry.what() instanceof OrganisationEvent.OrganisationRecorded recorded) {
+          && entry.event() instanceof OrganisationEvent.OrganisationRecorded recorded) {
         byId.put(recorded.organisation(), toOrganisation(recorded));
       }
     }

@@ -24,7 +24,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
         .values()
         .forEach(
             (id, value) -> {
-              Field field = nomination.framework().appointmentAsks().get(id);
+              Field field = nomination.framework().appointmentQuestions().get(id);
               result.addViolation(
                   field == null
                       ? Optional.of(Reason.input(id, "The policy does not include that question."))
@@ -38,7 +38,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
    * @param what the role, such as "the post of reviewer"
    */
   void validate(Eligibility asked, Optional<Rule> rule, String what) {
-    asked.asks().forEach(id -> requireAnswer(id, rule));
+    asked.questions().forEach(id -> requireAnswer(id, rule));
     asked.notIf().stream()
         .filter(exclusion -> !exclusion.deputiesOnly() || asDeputy())
         .forEach(exclusion -> checkExclusion(exclusion, exclusion.rule().or(() -> rule), what));
@@ -87,7 +87,7 @@ record EligibilityValidator(Nomination nomination, ValidationResult result) {
   }
 
   private Reason unanswered(String id, Optional<Rule> rule) {
-    Field field = nomination.framework().appointmentAsks().get(id);
+    Field field = nomination.framework().appointmentQuestions().get(id);
     Reason reason =
         Reason.input(id, "“" + (field == null ? id : field.label()) + "” must be answered first.")
             .withRemedy("Answer it before you make the appointment.");

@@ -13,7 +13,7 @@ import org.candour.domain.time.LondonTime;
  * anywhere; their appointments are reserved for them.
  *
  * @param person the provisional id
- * @param place the sequence number of the latest invitation entry; only its link is valid
+ * @param sequence the sequence number of the latest invitation entry; only its link is valid
  * @param since when that invitation was made
  * @param account their id in the partnership, once they have accepted
  * @param ended when they accepted, or when the invitation was withdrawn
@@ -21,7 +21,7 @@ import org.candour.domain.time.LondonTime;
  */
 public record InvitedPerson(
     PersonId person,
-    long place,
+    long sequence,
     Instant since,
     Optional<PersonId> account,
     Optional<Instant> ended,
@@ -57,7 +57,7 @@ public record InvitedPerson(
   }
 
   InvitedPerson ending(Optional<PersonId> as, Instant at) {
-    return new InvitedPerson(person, place, since, as, Optional.of(at), moves);
+    return new InvitedPerson(person, sequence, since, as, Optional.of(at), moves);
   }
 
   /**

@@ -65,7 +65,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
         .orElseGet(
             () ->
                 InvitedPerson.isProvisional(person)
-                    && context.proposal().what().stream()
+                    && context.proposal().events().stream()
                         .anyMatch(event -> invites(event, person)));
   }
 
@@ -133,7 +133,9 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
 
   private Reason addressTaken(PersonId other) {
     String name =
-        Optional.ofNullable(roster().names().get(other)).map(Value::words).orElse("Another person");
+        Optional.ofNullable(roster().names().get(other))
+            .map(Value::displayText)
+            .orElse("Another person");
     Optional<InvitedPerson> invited = roster().invitation(other);
     if (invited.isPresent()) {
       return Reason.integrity(
@@ -166,7 +168,7 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
             .accountRequest(invitee, account)
             .filter(
                 request ->
-                    context.proposal().what().contains(new AccountConfirmed(request.place())))
+                    context.proposal().events().contains(new AccountConfirmed(request.sequence())))
             .isPresent();
     if (!confirmed) {
       linkUsed(invitee, account);
@@ -214,15 +216,15 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   }
 
   /** The request, if it is pending and the caller may decide it. */
-  private Optional<AccountRequest> decidable(long place) {
-    if (!context.isBusinessUnit() && !isOwnRecovery(place)) {
+  private Optional<AccountRequest> decidable(long sequence) {
+    if (!context.isBusinessUnit() && !isOwnRecovery(sequence)) {
       result.addViolation(
           Reason.authority("Only the business unit can confirm or decline an account.")
               .withRemedy("Ask the business unit to decide."));
       return Optional.empty();
     }
     Optional<AccountRequest> request =
-        roster().accountRequest(place).filter(AccountRequest::isPending);
+        roster().accountRequest(sequence).filter(AccountRequest::isPending);
     if (request.isEmpty()) {
       result.addViolation(
           Reason.integrity(REQUEST, "This account is not waiting for confirmation.")
@@ -234,10 +236,10 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   }
 
   /** The service operator decides only on accounts that used a recovery link. */
-  private boolean isOwnRecovery(long place) {
+  private boolean isOwnRecovery(long sequence) {
     return context.isRecovery()
         && roster()
-            .accountRequest(place)
+            .accountRequest(sequence)
             .filter(request -> madeInvitation(Recovery.ACTOR.person(), request.invited()))
             .isPresent();
   }
@@ -291,8 +293,8 @@ record InvitedPersonValidator(PeopleContext context, ValidationResult result) {
   }
 
   private static boolean issuedByAcceptor(JournalEntry entry, PersonId invitee) {
-    return invites(entry.what(), invitee)
-        || (entry.what() instanceof Appointed made && made.person().equals(invitee));
+    return invites(entry.event(), invitee)
+        || (entry.event() instanceof Appointed made && made.person().equals(invitee));
   }
 
   private void validateContactDetails(HowToReach howToReach) {

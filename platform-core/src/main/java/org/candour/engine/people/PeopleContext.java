@@ -47,9 +47,9 @@ record PeopleContext(
   }
 
   /** Returns the roster as it would be without one entry. */
-  Roster without(long place) {
+  Roster without(long sequence) {
     return Roster.of(
-        people.journal().stream().filter(e -> e.place() != place).toList(), Instant.MAX);
+        people.journal().stream().filter(e -> e.sequence() != sequence).toList(), Instant.MAX);
   }
 
   boolean isCaller(PersonId person) {
@@ -158,7 +158,7 @@ record PeopleContext(
    * accompanies an entry in the case, where the caller's authority is checked.
    */
   private boolean commissionsReviewer() {
-    return proposal.what().stream()
+    return proposal.events().stream()
         .anyMatch(
             event ->
                 event instanceof AppointmentEvent.Appointed appointed

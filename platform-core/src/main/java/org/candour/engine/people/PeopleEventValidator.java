@@ -275,11 +275,11 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
   private void validateWithdrawal(Corrected corrected) {
     Optional<KnownEntry> known =
         KnownEntry.upTo(Instant.MAX, context.people().journal()).stream()
-            .filter(k -> k.place() == corrected.place())
+            .filter(k -> k.sequence() == corrected.place())
             .findFirst();
     boolean may =
         known
-            .map(k -> k.what() instanceof Appointed || k.what() instanceof AppointmentEnded)
+            .map(k -> k.event() instanceof Appointed || k.event() instanceof AppointmentEnded)
             .orElse(false);
     if (!may || !corrected.field().equals(Corrected.WITHDRAWN)) {
       result.addViolation(
@@ -288,15 +288,15 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
               .withRemedy("Withdraw the entry that is wrong, then record the correct details."));
     } else if (known.get().withdrawn()) {
       result.addViolation(Reason.integrity("place", "That entry has already been withdrawn."));
-    } else if (known.get().what() instanceof Appointed made) {
+    } else if (known.get().event() instanceof Appointed made) {
       validateAppointmentWithdrawal(made);
-      if (corrected.answers().getOrDefault("reason", new Value.Text("")).words().isBlank()) {
+      if (corrected.answers().getOrDefault("reason", new Value.Text("")).displayText().isBlank()) {
         result.addStrictRefusal(
             Reason.input("reason", "Enter why the appointment is withdrawn."),
             "Withdrawn without a reason.");
       }
     } else {
-      validateRestoration(corrected.place(), (AppointmentEnded) known.get().what());
+      validateRestoration(corrected.place(), (AppointmentEnded) known.get().event());
     }
   }
 
@@ -307,14 +307,14 @@ record PeopleEventValidator(PeopleContext context, ValidationResult result) {
   }
 
   /** Withdrawing its end restores an appointment, which is validated as if it were new. */
-  private void validateRestoration(long place, AppointmentEnded end) {
+  private void validateRestoration(long sequence, AppointmentEnded end) {
     requireAppointment(end.appointment())
         .ifPresent(
             status -> {
               result.addViolation(context.checkMayAppoint(status.appointment().holding()));
               result.addViolation(checkNotSelf(status.appointment().person()));
               Appointment then =
-                  context.without(place).appointment(status.id()).orElseThrow().appointment();
+                  context.without(sequence).appointment(status.id()).orElseThrow().appointment();
               checkAgainstFramework(
                   context.roster().includingReservedExcept(Optional.of(status.id())),
                   then,

@@ -29,7 +29,7 @@ public record PeopleProposalValidator(PeopleFile peopleFile, Proposal proposal) 
     List<Reason> refused = new ArrayList<>(EventTimeRule.check(proposal));
     PeopleFile current = peopleFile;
     List<JournalEntry> entries = new ArrayList<>();
-    for (JournalEvent event : proposal.what()) {
+    for (JournalEvent event : proposal.events()) {
       Optional<Framework> framework = peopleFile.frameworks().on(dayOf(event));
       Optional<Framework> today = peopleFile.frameworks().on(LondonTime.dayOf(proposal.now()));
       if (framework.isEmpty() || today.isEmpty()) {

@@ -33,18 +33,18 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
   public static PersonRecords in(List<JournalEntry> journal) {
     Roster roster = Roster.of(journal, Instant.MAX);
     Map<PersonId, List<JournalEntry>> all = new LinkedHashMap<>();
-    Map<Long, PersonId> byPlace = new HashMap<>();
+    Map<Long, PersonId> bySequence = new HashMap<>();
     Map<String, PersonId> byAppointment = new HashMap<>();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof Appointed appointed) {
+      if (entry.event() instanceof Appointed appointed) {
         byAppointment.put(appointed.appointment(), appointed.person());
       }
-      person(entry.what(), byAppointment)
+      person(entry.event(), byAppointment)
           .map(roster::resolve)
-          .or(() -> RetentionStatus.targetEntry(entry.what()).map(byPlace::get))
+          .or(() -> RetentionStatus.targetEntry(entry.event()).map(bySequence::get))
           .ifPresent(
               person -> {
-                byPlace.put(entry.place(), person);
+                bySequence.put(entry.sequence(), person);
                 all.computeIfAbsent(person, personId -> new ArrayList<>()).add(entry);
               });
     }
@@ -79,7 +79,7 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
    */
   public boolean hasPersonalData(PersonId person) {
     return entries.getOrDefault(person, List.of()).stream()
-        .filter(entry -> !(entry.what() instanceof ErasureEvent.ValuesErased))
+        .filter(entry -> !(entry.event() instanceof ErasureEvent.ValuesErased))
         .anyMatch(entry -> !RetentionStatus.personal(entry).isEmpty());
   }
 
@@ -111,7 +111,7 @@ public record PersonRecords(Roster roster, Map<PersonId, List<JournalEntry>> ent
         .or(
             () ->
                 journalEntries.stream()
-                    .filter(entry -> entry.what() instanceof PersonNamed)
+                    .filter(entry -> entry.event() instanceof PersonNamed)
                     .map(entry -> entry.metadata().happened().day())
                     .max(Comparator.naturalOrder()));
   }

@@ -154,7 +154,7 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
     } else {
       proposedVersion
           .sharedIdentityWarning(person, context.roster())
-          .ifPresent(says -> result.note(Optional.empty(), says));
+          .ifPresent(message -> result.note(Optional.empty(), message));
     }
   }
 
@@ -237,9 +237,9 @@ record PolicyChangeValidator(PeopleContext context, ValidationResult result) {
     }
   }
 
-  private void requireBusinessUnit(String says) {
+  private void requireBusinessUnit(String message) {
     if (!context.isBusinessUnit()) {
-      against(Reason.authority(says).withRemedy("Ask the business unit to do it."));
+      against(Reason.authority(message).withRemedy("Ask the business unit to do it."));
     }
   }
 

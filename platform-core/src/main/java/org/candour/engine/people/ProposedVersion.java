@@ -28,13 +28,14 @@ public record ProposedVersion(
   public static List<ProposedVersion> in(List<JournalEntry> journal) {
     List<ProposedVersion> all = new ArrayList<>();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof PolicySent policySent) {
+      if (entry.event() instanceof PolicySent policySent) {
         all.add(new ProposedVersion(policySent, entry, Optional.empty(), Optional.empty()));
-      } else if (entry.what() instanceof PolicyApproved || entry.what() instanceof PolicyReturned) {
+      } else if (entry.event() instanceof PolicyApproved
+          || entry.event() instanceof PolicyReturned) {
         all.replaceAll(
             proposedVersion ->
                 proposedVersion.isPending() ? proposedVersion.answered(entry) : proposedVersion);
-      } else if (entry.what() instanceof PolicyWithdrawn policyWithdrawn) {
+      } else if (entry.event() instanceof PolicyWithdrawn policyWithdrawn) {
         all.replaceAll(
             proposedVersion ->
                 proposedVersion.approved() && proposedVersion.hasVersion(policyWithdrawn.version())
@@ -52,7 +53,7 @@ public record ProposedVersion(
 
   /** Returns whether it was approved, and therefore published. */
   public boolean approved() {
-    return answer.map(JournalEntry::what).filter(PolicyApproved.class::isInstance).isPresent();
+    return answer.map(JournalEntry::event).filter(PolicyApproved.class::isInstance).isPresent();
   }
 
   /** Returns whether it has this version number. */

@@ -81,7 +81,7 @@ public record Roster(
     return Optional.ofNullable(all.get(person))
         .map(Value::open)
         .filter(Value.Text.class::isInstance)
-        .map(text -> text.words().strip().toLowerCase(Locale.ROOT))
+        .map(text -> text.displayText().strip().toLowerCase(Locale.ROOT))
         .filter(text -> !text.isEmpty());
   }
 
@@ -98,35 +98,35 @@ public record Roster(
       if (!known.entry().effective()) {
         continue;
       }
-      if (known.what() instanceof PersonNamed personNamed) {
+      if (known.event() instanceof PersonNamed personNamed) {
         Optional.ofNullable(personNamed.answers().get(PersonNamed.NAME))
             .ifPresent(name -> names.put(personNamed.person(), name));
         Optional.ofNullable(personNamed.answers().get(PersonNamed.ADDRESS))
             .ifPresent(address -> addresses.put(personNamed.person(), address));
-      } else if (known.what() instanceof Appointed appointed) {
+      } else if (known.event() instanceof Appointed appointed) {
         held.put(appointed.appointment(), made(known, appointed));
-      } else if (known.what() instanceof AppointmentEnded appointmentEnded && !known.withdrawn()) {
+      } else if (known.event() instanceof AppointmentEnded appointmentEnded && !known.withdrawn()) {
         held.computeIfPresent(
             appointmentEnded.appointment(), (id, before) -> ended(before, known, appointmentEnded));
-      } else if (known.what() instanceof HowToReach howToReach) {
+      } else if (known.event() instanceof HowToReach howToReach) {
         reaches.put(howToReach.person(), ContactDetails.of(howToReach.answers()));
-      } else if (known.what() instanceof InvitationAccepted invitationAccepted) {
+      } else if (known.event() instanceof InvitationAccepted invitationAccepted) {
         transferToAccount(names, invitationAccepted);
         transferToAccount(addresses, invitationAccepted);
         transferToAccount(reaches, invitationAccepted);
         invite(
             known, invitationAccepted.invited(), Optional.of(invitationAccepted.person()), invited);
-      } else if (known.what() instanceof PersonInvited personInvited) {
+      } else if (known.event() instanceof PersonInvited personInvited) {
         invite(known, personInvited.person(), Optional.empty(), invited);
-      } else if (known.what() instanceof AccountChangeStarted started) {
+      } else if (known.event() instanceof AccountChangeStarted started) {
         invite(known, started.invited(), Optional.empty(), invited);
-      } else if (known.what() instanceof AccountChanged changed) {
+      } else if (known.event() instanceof AccountChanged changed) {
         accounts.put(changed.person(), changed.account());
         accounts.remove(changed.person(), changed.person()); // back to their first account
         Optional.ofNullable(addresses.remove(changed.invited()))
             .ifPresent(address -> addresses.put(changed.person(), address));
         invite(known, changed.invited(), Optional.of(changed.person()), invited);
-      } else if (known.what() instanceof InvitationWithdrawn invitationWithdrawn) {
+      } else if (known.event() instanceof InvitationWithdrawn invitationWithdrawn) {
         addresses.remove(invitationWithdrawn.person());
         reaches.remove(invitationWithdrawn.person());
         invite(known, invitationWithdrawn.person(), Optional.empty(), invited);
@@ -162,17 +162,17 @@ public record Roster(
       Map<PersonId, InvitedPerson> invited) {
     Instant at = known.entry().metadata().recorded();
     Optional<PersonId> moves =
-        known.what() instanceof AccountChangeStarted started
+        known.event() instanceof AccountChangeStarted started
             ? Optional.of(started.person())
             : Optional.empty();
     InvitedPerson first =
-        new InvitedPerson(person, known.place(), at, Optional.empty(), Optional.empty(), moves);
+        new InvitedPerson(person, known.sequence(), at, Optional.empty(), Optional.empty(), moves);
     invited.merge(
         person,
         first,
         (before, same) ->
-            known.what() instanceof PersonInvited
-                ? before.reissued(known.place(), at)
+            known.event() instanceof PersonInvited
+                ? before.reissued(known.sequence(), at)
                 : before.ending(account, at));
   }
 
@@ -195,7 +195,7 @@ public record Roster(
     declared.remove(ReferralValidator.WHY);
     return new AppointmentStatus(
         appointed.appointment(),
-        known.place(),
+        known.sequence(),
         new Appointment(
             appointed.person(),
             appointed.agency(),
@@ -215,10 +215,10 @@ public record Roster(
             : Optional.empty();
     return new AppointmentStatus(
         before.id(),
-        before.place(),
+        before.sequence(),
         before.appointment().withEnd(Optional.of(appointmentEnded.until()), left),
         before.declared(),
-        Optional.of(new AppointmentStatus.Ended(known.place(), appointmentEnded.because())),
+        Optional.of(new AppointmentStatus.Ended(known.sequence(), appointmentEnded.because())),
         before.withdrawn());
   }
 
@@ -260,8 +260,8 @@ public record Roster(
   }
 
   /** The request recorded at this place in the journal. */
-  public Optional<AccountRequest> accountRequest(long place) {
-    return accountRequests.stream().filter(request -> request.place() == place).findFirst();
+  public Optional<AccountRequest> accountRequest(long sequence) {
+    return accountRequests.stream().filter(request -> request.sequence() == sequence).findFirst();
   }
 
   /** An account's latest request to accept an invitation. */

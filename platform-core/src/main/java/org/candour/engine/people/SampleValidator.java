@@ -30,11 +30,11 @@ final class SampleValidator {
           Reason.integrity("basis", "A sample cannot be recorded as a past event.")
               .withRemedy("Choose the sample now."));
     }
-    List<Reason> wrong =
+    List<Reason> errors =
         SampleDraw.validate(
             sampleDrawn.seed(), sampleDrawn.size(), sampleDrawn.from(), sampleDrawn.to());
-    result.addViolation(wrong);
-    if (wrong.isEmpty()) {
+    result.addViolation(errors);
+    if (errors.isEmpty()) {
       result.addViolation(checkDraw(sampleDrawn));
     }
   }
@@ -47,7 +47,7 @@ final class SampleValidator {
                   "There are no cases to sample: you cannot see any "
                       + new SamplingFrame(
                               sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept())
-                          .words()
+                          .displayText()
                       + ".")
               .withRemedy("Enter a longer period, or include all types of review."));
     }

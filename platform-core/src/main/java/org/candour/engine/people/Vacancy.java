@@ -7,10 +7,10 @@ import org.candour.domain.rule.Rule;
  * A vacancy on a body.
  *
  * @param rule the rule of the seat, or else of its body
- * @param says a sentence describing the vacancy
+ * @param message a sentence describing the vacancy
  */
 public record Vacancy(
-    String body, String seat, Kind kind, int places, Optional<Rule> rule, String says) {
+    String body, String seat, Kind kind, int places, Optional<Rule> rule, String message) {
   /** The kind of vacancy. */
   public enum Kind {
     /** The post linked to the seat is vacant. */

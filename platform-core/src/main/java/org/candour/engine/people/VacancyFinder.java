@@ -65,7 +65,7 @@ public record VacancyFinder(
     return "The place “" + seat.name() + "” on " + body.name();
   }
 
-  private Vacancy vacancy(Seat seat, Vacancy.Kind kind, int places, String says) {
-    return new Vacancy(body.id(), seat.id(), kind, places, body.ruleOf(seat), says);
+  private Vacancy vacancy(Seat seat, Vacancy.Kind kind, int places, String message) {
+    return new Vacancy(body.id(), seat.id(), kind, places, body.ruleOf(seat), message);
   }
 }

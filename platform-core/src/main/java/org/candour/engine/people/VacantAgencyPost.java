@@ -7,6 +7,6 @@ import org.candour.domain.rule.Rule;
  * A post that every agency must fill, and that this agency has not.
  *
  * @param rule the post's rule
- * @param says a sentence describing the vacancy
+ * @param message a sentence describing the vacancy
  */
-public record VacantAgencyPost(String post, String agency, Optional<Rule> rule, String says) {}
+public record VacantAgencyPost(String post, String agency, Optional<Rule> rule, String message) {}

@@ -104,7 +104,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
                     other.outcomeLabel().filter(label -> !label.isEmpty()).stream(),
                     other.met().map(when -> LondonTime.format(when.day())).stream())
                 .collect(Collectors.joining(", "))
-            : "For " + other.step().owner().said(),
+            : "For " + other.step().owner().displayText(),
         Optional.of(other.step().id()),
         other.step().rule());
   }
@@ -117,7 +117,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
                     new Item(
                         "Waiting period",
                         opens.tooEarly(new OnDate(today)) ? State.MISSING : State.DONE,
-                        "Not before " + opens.words(),
+                        "Not before " + opens.displayText(),
                         Optional.empty(),
                         due.rule())),
         due.barred().filter(days -> days.holds(today)).stream()
@@ -126,7 +126,7 @@ public record PublicationChecklist(ReviewStatus review, StepStatus step, LocalDa
                     new Item(
                         "Days without publication",
                         State.MISSING,
-                        "Not " + days.words(),
+                        "Not " + days.displayText(),
                         Optional.empty(),
                         due.rule())));
   }

@@ -31,11 +31,11 @@ public record ReleasableFiles(
   /**
    * A file that may be published.
    *
-   * @param place the sequence number of the entry that attached it
+   * @param sequence the sequence number of the entry that attached it
    * @param label what the public page calls it, which is never the file's own name
    * @param version its number, if it is a version of one of the review's documents
    */
-  public record Releasable(long place, String label, Optional<Integer> version) {}
+  public record Releasable(long sequence, String label, Optional<Integer> version) {}
 
   public static ReleasableFiles of(
       ReviewStatus review, String step, PublicationRules rules, List<JournalEntry> journal) {
@@ -87,8 +87,8 @@ public record ReleasableFiles(
 
   private Stream<String> choices(StepStatus other) {
     return entries.stream()
-        .filter(known -> other.place().equals(Optional.of(known.place())))
-        .flatMap(known -> known.what().answers().values().stream())
+        .filter(known -> other.sequence().equals(Optional.of(known.sequence())))
+        .flatMap(known -> known.event().answers().values().stream())
         .flatMap(
             value ->
                 value.open() instanceof Value.Choice choice
@@ -120,7 +120,7 @@ public record ReleasableFiles(
                         .map(
                             version ->
                                 new Releasable(
-                                    version.place(),
+                                    version.sequence(),
                                     document.name(),
                                     Optional.of(version.number()))));
     return Stream.concat(approved, withDocument ? Stream.empty() : attachedToStep(documents))
@@ -140,21 +140,21 @@ public record ReleasableFiles(
             .filter(KnownEntry::isActive)
             .filter(
                 known ->
-                    known.what() instanceof FileEvent.FileAttached file
+                    known.event() instanceof FileEvent.FileAttached file
                         && file.of().equals(Optional.of(new ReviewStepKey(review.review(), step))))
             .toList();
     Set<Long> replaced =
         attached.stream()
-            .flatMap(known -> known.what().attachedFile().flatMap(AttachedFile::replaces).stream())
+            .flatMap(known -> known.event().attachedFile().flatMap(AttachedFile::replaces).stream())
             .collect(Collectors.toSet());
     return attached.stream()
-        .filter(known -> !replaced.contains(known.place()))
+        .filter(known -> !replaced.contains(known.sequence()))
         .filter(known -> !hashOf(known).isEmpty() && !hashes.contains(hashOf(known)))
-        .map(known -> new Releasable(known.place(), "Document", Optional.empty()));
+        .map(known -> new Releasable(known.sequence(), "Document", Optional.empty()));
   }
 
   private static String hashOf(KnownEntry known) {
-    return ReleaseDraft.text(known.what(), AttachedFile.HASH);
+    return ReleaseDraft.text(known.event(), AttachedFile.HASH);
   }
 
   /** Returns why a draft's files cannot be published now; empty if they can. */
@@ -165,7 +165,7 @@ public record ReleasableFiles(
     if (document.isPresent() && version.isEmpty()) {
       problems.add(
           Reason.input("files", "“" + document.get().name() + "” has not been signed off."));
-    } else if (document.isPresent() && !draft.files().contains(version.orElseThrow().place())) {
+    } else if (document.isPresent() && !draft.files().contains(version.orElseThrow().sequence())) {
       problems.add(
           Reason.input(
                   "files",
@@ -173,7 +173,10 @@ public record ReleasableFiles(
                       .formatted(version.orElseThrow().number(), document.get().name()))
               .withRemedy("Select it, or attach a corrected version and have that signed off."));
     }
-    if (!all(draft.answer()).stream().map(Releasable::place).toList().containsAll(draft.files())) {
+    if (!all(draft.answer()).stream()
+        .map(Releasable::sequence)
+        .toList()
+        .containsAll(draft.files())) {
       problems.add(
           Reason.input(
                   "files",

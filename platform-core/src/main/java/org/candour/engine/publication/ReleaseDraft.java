@@ -10,11 +10,11 @@ import org.candour.domain.tenancy.PersonId;
 /** The content of one edition, as it was prepared. An erased text reads as empty. */
 public record ReleaseDraft(JournalEntry entry) {
   public long number() {
-    return entry.place();
+    return entry.sequence();
   }
 
   public PublicationEvent.ReleasePrepared event() {
-    return (PublicationEvent.ReleasePrepared) entry.what();
+    return (PublicationEvent.ReleasePrepared) entry.event();
   }
 
   public PersonId author() {
@@ -26,24 +26,24 @@ public record ReleaseDraft(JournalEntry entry) {
   }
 
   public String title() {
-    return text(entry.what(), PublicationEvent.TITLE);
+    return text(entry.event(), PublicationEvent.TITLE);
   }
 
   public String summary() {
-    return text(entry.what(), PublicationEvent.SUMMARY);
+    return text(entry.event(), PublicationEvent.SUMMARY);
   }
 
   public String reviewer() {
-    return text(entry.what(), PublicationEvent.REVIEWER);
+    return text(entry.event(), PublicationEvent.REVIEWER);
   }
 
   /** Returns the further names and nicknames to search for. They are never published. */
   public String otherNames() {
-    return text(entry.what(), PublicationEvent.OTHER_NAMES);
+    return text(entry.event(), PublicationEvent.OTHER_NAMES);
   }
 
   public String editionNote() {
-    return text(entry.what(), PublicationEvent.EDITION_NOTE);
+    return text(entry.event(), PublicationEvent.EDITION_NOTE);
   }
 
   /** Returns one of an event's texts, or an empty string. */

@@ -48,7 +48,7 @@ public record ReleaseStatus(
   /** A draft and the entry that published it. */
   public record Edition(ReleaseDraft content, JournalEntry entry) {
     public PublicationEvent.ReleasePublished event() {
-      return (PublicationEvent.ReleasePublished) entry.what();
+      return (PublicationEvent.ReleasePublished) entry.event();
     }
 
     public LocalDate day() {
@@ -75,10 +75,10 @@ public record ReleaseStatus(
     List<Edition> editions = new ArrayList<>();
     boolean kept = false;
     for (JournalEntry entry : journal) {
-      if (!entry.effective() || !keyOf(entry.what()).equals(Optional.of(key))) {
+      if (!entry.effective() || !keyOf(entry.event()).equals(Optional.of(key))) {
         continue;
       }
-      JournalEvent event = entry.what();
+      JournalEvent event = entry.event();
       if (event instanceof PublicationEvent.ReleasePrepared) {
         draft = Optional.of(new ReleaseDraft(entry));
         submission = Optional.empty();
@@ -110,7 +110,7 @@ public record ReleaseStatus(
   /** Returns every release of a case that has been begun. */
   public static List<ReleaseStatus> all(List<JournalEntry> journal) {
     return journal.stream()
-        .flatMap(entry -> keyOf(entry.what()).stream())
+        .flatMap(entry -> keyOf(entry.event()).stream())
         .distinct()
         .map(key -> of(key.review(), key.step(), journal))
         .toList();
@@ -124,7 +124,7 @@ public record ReleaseStatus(
 
   public Stage stage() {
     if (response.isPresent()) {
-      return response.get().what() instanceof PublicationEvent.ReleaseConfirmed
+      return response.get().event() instanceof PublicationEvent.ReleaseConfirmed
           ? Stage.CONFIRMED
           : Stage.CHANGES_REQUESTED;
     }
@@ -135,7 +135,7 @@ public record ReleaseStatus(
   }
 
   public Optional<PublicationEvent.ReleaseSubmitted> submitted() {
-    return submission.map(entry -> (PublicationEvent.ReleaseSubmitted) entry.what());
+    return submission.map(entry -> (PublicationEvent.ReleaseSubmitted) entry.event());
   }
 
   public Optional<Edition> latest() {

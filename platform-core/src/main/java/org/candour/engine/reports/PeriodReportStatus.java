@@ -58,7 +58,7 @@ public record PeriodReportStatus(
             .draftingStep(matter.type())
             .flatMap(step -> matter.step(step.id()))
             .filter(step -> step.state() == StepStatus.State.MET)
-            .flatMap(StepStatus::place);
+            .flatMap(StepStatus::sequence);
     return new PeriodReportStatus(
         matter,
         template,
@@ -67,33 +67,33 @@ public record PeriodReportStatus(
         SectionRequests.in(journal),
         sentAt.isPresent(),
         sentAt.flatMap(
-            place ->
+            sequence ->
                 journal.stream()
-                    .filter(entry -> entry.place() > place)
-                    .filter(entry -> entry.what() instanceof ReportEvent.ReportFiguresFrozen)
+                    .filter(entry -> entry.sequence() > sequence)
+                    .filter(entry -> entry.event() instanceof ReportEvent.ReportFiguresFrozen)
                     .findFirst()));
   }
 
   /** Returns a section's text, which is empty if there is none or it was erased. */
   public String text(String section) {
     return Optional.ofNullable(edits.get(section))
-        .map(entry -> entry.what().answers().get(ReportEvent.ReportSectionSaved.TEXT))
+        .map(entry -> entry.event().answers().get(ReportEvent.ReportSectionSaved.TEXT))
         .map(Value::open)
         .filter(Value.Text.class::isInstance)
-        .map(Value::words)
+        .map(Value::displayText)
         .orElse("");
   }
 
   /** Returns the sequence number of a section's latest edit, or 0 if it has none. */
   public long revision(String section) {
-    return Optional.ofNullable(edits.get(section)).map(JournalEntry::place).orElse(0L);
+    return Optional.ofNullable(edits.get(section)).map(JournalEntry::sequence).orElse(0L);
   }
 
   /** Returns the request for a section, until text is saved or the report is sent. */
   public Optional<ReportEvent.ReportSectionRequested> outstanding(String section) {
     JournalEntry request = requests.entries().get(section);
     boolean answered =
-        request == null || (revision(section) > request.place() && !text(section).isEmpty());
+        request == null || (revision(section) > request.sequence() && !text(section).isEmpty());
     return sent || answered ? Optional.empty() : requests.of(section);
   }
 }

@@ -46,7 +46,7 @@ public record ReportStatus(
     Optional<PersonId> submittedBy = Optional.empty();
     boolean everSigned = false;
     for (JournalEntry entry : journal) {
-      if (!(entry.what() instanceof ReportEvent event) || !event.review().equals(review)) {
+      if (!(entry.event() instanceof ReportEvent event) || !event.review().equals(review)) {
         continue;
       }
       if (event instanceof ReportEvent.ReportSectionSaved saved) {
@@ -72,7 +72,7 @@ public record ReportStatus(
   }
 
   private static boolean requestsChanges(JournalEntry entry) {
-    return entry.what() instanceof ReportEvent.ReportReturned;
+    return entry.event() instanceof ReportEvent.ReportReturned;
   }
 
   /** Whether the decisions that a review's report describes have all been taken. */
@@ -101,7 +101,7 @@ public record ReportStatus(
   public Optional<PersonId> awaitedChair() {
     return submission
         .filter(entry -> state() == State.AWAITING_SIGN_OFF)
-        .map(entry -> ((ReportEvent.ReportSubmitted) entry.what()).chair());
+        .map(entry -> ((ReportEvent.ReportSubmitted) entry.event()).chair());
   }
 
   /** Returns who has to act next: the chair, or the person who has to make the chair's changes. */
@@ -111,6 +111,6 @@ public record ReportStatus(
 
   /** Returns the sequence number of a section's latest edit, or 0 if it has none. */
   public long revision(String section) {
-    return Optional.ofNullable(edits.get(section)).map(JournalEntry::place).orElse(0L);
+    return Optional.ofNullable(edits.get(section)).map(JournalEntry::sequence).orElse(0L);
   }
 }

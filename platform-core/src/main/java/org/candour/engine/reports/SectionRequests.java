@@ -19,7 +19,7 @@ public record SectionRequests(Map<String, JournalEntry> entries) {
   public static SectionRequests in(List<JournalEntry> journal) {
     Map<String, JournalEntry> entries = new HashMap<>();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof ReportEvent.ReportSectionRequested request) {
+      if (entry.event() instanceof ReportEvent.ReportSectionRequested request) {
         entries.put(request.section(), entry);
       }
     }
@@ -28,7 +28,7 @@ public record SectionRequests(Map<String, JournalEntry> entries) {
 
   public Optional<ReportEvent.ReportSectionRequested> of(String section) {
     return Optional.ofNullable(entries.get(section))
-        .map(entry -> (ReportEvent.ReportSectionRequested) entry.what());
+        .map(entry -> (ReportEvent.ReportSectionRequested) entry.event());
   }
 
   public boolean asks(PersonId person, String section) {

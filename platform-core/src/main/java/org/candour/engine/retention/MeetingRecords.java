@@ -35,29 +35,29 @@ public final class MeetingRecords {
   /** Returns each meeting's entries in order, including corrections and erasures of them. */
   public static Map<String, List<JournalEntry>> in(List<JournalEntry> journal) {
     Map<String, List<JournalEntry>> all = new LinkedHashMap<>();
-    Map<Long, String> byPlace = new HashMap<>();
+    Map<Long, String> bySequence = new HashMap<>();
     Map<String, String> firstMeetingOfItem = new HashMap<>();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof BusinessEvent.OfItem event) {
+      if (entry.event() instanceof BusinessEvent.OfItem event) {
         firstMeetingOfItem.putIfAbsent(event.item(), event.meeting());
       }
     }
     for (JournalEntry entry : journal) {
-      meeting(entry.what())
+      meeting(entry.event())
           .or(
               () ->
-                  entry.what() instanceof BusinessEvent.ItemRaised raised
+                  entry.event() instanceof BusinessEvent.ItemRaised raised
                       ? Optional.ofNullable(firstMeetingOfItem.get(raised.item()))
                       : Optional.empty())
           .or(
               () ->
-                  entry.what() instanceof DisclosureEvent.MatchesConfirmed confirmed
-                      ? confirmed.entries().stream().findFirst().map(byPlace::get)
+                  entry.event() instanceof DisclosureEvent.MatchesConfirmed confirmed
+                      ? confirmed.entries().stream().findFirst().map(bySequence::get)
                       : Optional.empty())
-          .or(() -> RetentionStatus.targetEntry(entry.what()).map(byPlace::get))
+          .or(() -> RetentionStatus.targetEntry(entry.event()).map(bySequence::get))
           .ifPresent(
               meeting -> {
-                byPlace.put(entry.place(), meeting);
+                bySequence.put(entry.sequence(), meeting);
                 all.computeIfAbsent(meeting, meetingId -> new ArrayList<>()).add(entry);
               });
     }
@@ -69,7 +69,7 @@ public final class MeetingRecords {
     return entries.stream()
         .flatMap(
             e ->
-                e.what() instanceof ItemListed itemListed
+                e.event() instanceof ItemListed itemListed
                     ? Stream.of(itemListed.item())
                     : Stream.empty())
         .collect(Collectors.toSet());
@@ -86,8 +86,8 @@ public final class MeetingRecords {
   public static Set<String> casesOf(Erasure value, List<JournalEntry> entries) {
     JournalEvent event =
         entries.stream()
-            .filter(entry -> entry.place() == value.place())
-            .map(JournalEntry::what)
+            .filter(entry -> entry.sequence() == value.place())
+            .map(JournalEntry::event)
             .findFirst()
             .orElse(null);
     if (event instanceof CorrectionEvent.Corrected redaction) {
@@ -95,7 +95,7 @@ public final class MeetingRecords {
     }
     Set<String> cases = new TreeSet<>();
     for (JournalEntry entry : entries) {
-      if (entry.what() instanceof ItemListed item
+      if (entry.event() instanceof ItemListed item
           && ((event instanceof MinutesSent && item.item().equals(value.field()))
               || (event instanceof MinutesAnswered comment
                   && item.meeting().equals(comment.meeting())))) {

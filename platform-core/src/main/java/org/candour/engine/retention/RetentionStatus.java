@@ -82,9 +82,9 @@ public record RetentionStatus(
       String meeting, List<JournalEntry> entries, RetentionRules retention) {
     Optional<LocalDate> day = Optional.empty();
     for (JournalEntry entry : entries) {
-      if (entry.effective() && entry.what() instanceof MeetingCalled meetingCalled) {
+      if (entry.effective() && entry.event() instanceof MeetingCalled meetingCalled) {
         day = Optional.of(meetingCalled.startsAt().day());
-      } else if (entry.effective() && entry.what() instanceof MeetingMoved meetingMoved) {
+      } else if (entry.effective() && entry.event() instanceof MeetingMoved meetingMoved) {
         day = Optional.of(meetingMoved.startsAt().day());
       }
     }
@@ -119,9 +119,9 @@ public record RetentionStatus(
     for (JournalEntry entry : entries) {
       List<Erasure> erasures = personal(entry).stream().filter(belongsToRecord).toList();
       personal.addAll(erasures);
-      if (entry.what() instanceof RetentionEnded) {
+      if (entry.event() instanceof RetentionEnded) {
         erased = Optional.of(LondonTime.dayOf(entry.metadata().recorded()));
-      } else if (!erasures.isEmpty() && !(entry.what() instanceof ValuesErased)) {
+      } else if (!erasures.isEmpty() && !(entry.event() instanceof ValuesErased)) {
         erased = Optional.empty();
       }
     }
@@ -131,12 +131,12 @@ public record RetentionStatus(
   /** Returns an entry's personal values that have not been erased. */
   public static List<Erasure> personal(JournalEntry entry) {
     List<Erasure> all = new ArrayList<>();
-    new TreeMap<>(entry.what().answers())
+    new TreeMap<>(entry.event().answers())
         .forEach(
             (field, value) -> {
               if (value instanceof Value.Personal personal
                   && !(personal.content() instanceof Value.Erased)) {
-                all.add(new Erasure(entry.place(), field, personal.id()));
+                all.add(new Erasure(entry.sequence(), field, personal.id()));
               }
             });
     return all;
@@ -152,15 +152,15 @@ public record RetentionStatus(
 
   /** The entry that erased a record at the end of its retention period, if there is one. */
   public static Optional<JournalEntry> ended(List<JournalEntry> entries) {
-    return entries.stream().filter(entry -> entry.what() instanceof RetentionEnded).findFirst();
+    return entries.stream().filter(entry -> entry.event() instanceof RetentionEnded).findFirst();
   }
 
   /** Returns the active hold among one record's entries. */
   public static Optional<JournalEntry> hold(List<JournalEntry> entries) {
     return entries.stream()
-        .filter(entry -> entry.what() instanceof HoldPlaced || entry.what() instanceof HoldLifted)
+        .filter(entry -> entry.event() instanceof HoldPlaced || entry.event() instanceof HoldLifted)
         .reduce((first, second) -> second)
-        .filter(entry -> entry.what() instanceof HoldPlaced);
+        .filter(entry -> entry.event() instanceof HoldPlaced);
   }
 
   /** A case ends with the last of its steps and actions. */
@@ -180,7 +180,7 @@ public record RetentionStatus(
                 .flatMap(review -> review.steps().stream())
                 .flatMap(s -> s.met().stream()),
             actions.stream()
-                .flatMap(action -> action.said().stream())
+                .flatMap(action -> action.updates().stream())
                 .map(ActionStatus.Update::when))
         .flatMap(eventTimes -> eventTimes.map(EventTime::day))
         .max(Comparator.naturalOrder());
@@ -202,12 +202,12 @@ public record RetentionStatus(
       return "A retention period is not set in the policy";
     }
     if (person.isPresent()) {
-      return keptFor.get().words()
+      return keptFor.get().displayText()
           + " after their leaving date"
           + ended.map(day -> ", " + LondonTime.format(day)).orElse("");
     }
     String from = meeting.isPresent() ? " after the meeting on " : " after the case ended on ";
-    return keptFor.get().words()
+    return keptFor.get().displayText()
         + ended.map(day -> from + LondonTime.format(day)).orElse(" after the case ends");
   }
 
@@ -243,7 +243,7 @@ public record RetentionStatus(
    * Erasure is irreversible, so this refusal cannot be overridden by an enforcement level or a
    * stated reason.
    */
-  static Reason refusal(String says) {
-    return Reason.integrity("record", says);
+  static Reason refusal(String message) {
+    return Reason.integrity("record", message);
   }
 }

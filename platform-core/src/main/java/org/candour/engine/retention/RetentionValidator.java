@@ -39,7 +39,7 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
    */
   public static Optional<Reason> erased(List<KnownEntry> journal) {
     for (KnownEntry known : journal) {
-      if (known.what() instanceof RetentionEnded) {
+      if (known.event() instanceof RetentionEnded) {
         return Optional.of(erased(known.entry()));
       }
     }
@@ -143,18 +143,18 @@ public record RetentionValidator(Authority authority, Proposal proposal, Validat
   }
 
   /** Returns a refusal for each meeting on hold that these values belong to. */
-  public static List<Reason> heldInBody(ValuesErased what, List<JournalEntry> journal) {
-    return heldAmong(what, MeetingRecords.in(journal).values());
+  public static List<Reason> heldInBody(ValuesErased event, List<JournalEntry> journal) {
+    return heldAmong(event, MeetingRecords.in(journal).values());
   }
 
   /**
    * Returns a refusal for each record on hold that these values belong to. Each record is given as
    * its entries.
    */
-  public static List<Reason> heldAmong(ValuesErased what, Collection<List<JournalEntry>> records) {
-    Set<Long> places = what.erased().stream().map(Erasure::place).collect(Collectors.toSet());
+  public static List<Reason> heldAmong(ValuesErased event, Collection<List<JournalEntry>> records) {
+    Set<Long> sequences = event.erased().stream().map(Erasure::place).collect(Collectors.toSet());
     return records.stream()
-        .filter(entries -> entries.stream().anyMatch(entry -> places.contains(entry.place())))
+        .filter(entries -> entries.stream().anyMatch(entry -> sequences.contains(entry.sequence())))
         .flatMap(entries -> RetentionStatus.hold(entries).stream())
         .map(RetentionValidator::onHoldReason)
         .toList();

@@ -35,7 +35,7 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
   public static Optional<AuditedDecision> of(ReviewStatus review) {
     return ReviewOutcome.mainDecisions(review.type()).stream()
         .flatMap(step -> review.step(step.id()).stream())
-        .filter(step -> step.state() == StepStatus.State.MET && step.place().isPresent())
+        .filter(step -> step.state() == StepStatus.State.MET && step.sequence().isPresent())
         .findFirst()
         .filter(
             made ->
@@ -72,7 +72,7 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
   public static CaseFile withoutBlindAudits(CaseFile caseFile) {
     return caseFile.withJournal(
         caseFile.journal().stream()
-            .filter(entry -> !(entry.what() instanceof ScrutinyAuditEvent.BlindAuditBegan))
+            .filter(entry -> !(entry.event() instanceof ScrutinyAuditEvent.BlindAuditBegan))
             .toList());
   }
 
@@ -115,14 +115,14 @@ public record AuditedDecision(ReviewStatus review, StepStatus status) {
    */
   public List<JournalEntry> papers(List<JournalEntry> journal) {
     List<JournalEntry> papers = new ArrayList<>();
-    Set<Long> places = new HashSet<>();
-    long decided = status.place().orElseThrow();
+    Set<Long> sequences = new HashSet<>();
+    long decided = status.sequence().orElseThrow();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof CorrectionEvent.Corrected corrected
-          ? places.contains(corrected.place()) && entry.place() < decided
-          : entry.place() < decided && isPaper(entry.what())) {
+      if (entry.event() instanceof CorrectionEvent.Corrected corrected
+          ? sequences.contains(corrected.place()) && entry.sequence() < decided
+          : entry.sequence() < decided && isPaper(entry.event())) {
         papers.add(entry);
-        places.add(entry.place());
+        sequences.add(entry.sequence());
       }
     }
     return papers;

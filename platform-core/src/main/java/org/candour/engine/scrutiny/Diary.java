@@ -16,17 +16,17 @@ public final class Diary {
 
   /** An entry that has not been removed. */
   public record Entry(
-      long place, PersonId author, ScrutinyAuditEvent.DiaryEntryAdded event, boolean planned) {}
+      long sequence, PersonId author, ScrutinyAuditEvent.DiaryEntryAdded event, boolean planned) {}
 
   public static List<Entry> entries(List<JournalEntry> journal) {
     Map<Long, Entry> entries = new LinkedHashMap<>();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof ScrutinyAuditEvent.DiaryEntryAdded added) {
+      if (entry.event() instanceof ScrutinyAuditEvent.DiaryEntryAdded added) {
         boolean planned = added.on().isAfter(LondonTime.dayOf(entry.metadata().recorded()));
         entries.put(
-            entry.place(),
-            new Entry(entry.place(), entry.metadata().by().person(), added, planned));
-      } else if (entry.what() instanceof ScrutinyAuditEvent.DiaryEntryRemoved removed) {
+            entry.sequence(),
+            new Entry(entry.sequence(), entry.metadata().by().person(), added, planned));
+      } else if (entry.event() instanceof ScrutinyAuditEvent.DiaryEntryRemoved removed) {
         entries.remove(removed.place());
       }
     }

@@ -60,7 +60,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
     return known.stream()
         .filter(k -> !k.withdrawn())
         .filter(
-            k -> ReviewJournalIndex.reviewOf(k.what()).filter(review.review()::equals).isPresent())
+            k -> ReviewJournalIndex.reviewOf(k.event()).filter(review.review()::equals).isPresent())
         .toList();
   }
 
@@ -78,7 +78,7 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
         count(entries, k -> inquorate(k.entry(), review, facts)),
         count(entries, k -> dissent(k)),
         count(entries, k -> isMarked(k.entry(), EntryFlag.Kind.OVERRIDDEN)),
-        count(entries, k -> k.isActive() && k.what() instanceof Extended),
+        count(entries, k -> k.isActive() && k.event() instanceof Extended),
         challenges
             + count(
                 review.steps(),
@@ -142,8 +142,8 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
   /** Returns whether the entry is a decision that breached its body's quorum rule. */
   private boolean inquorate(JournalEntry entry, ReviewStatus review, Facts facts) {
     Optional<String> rule =
-        sitting(entry.what())
-            .flatMap(s -> constitution(s.body(), entry.what(), review, facts))
+        sitting(entry.event())
+            .flatMap(s -> constitution(s.body(), entry.event(), review, facts))
             .flatMap(Constitution::quorumRule)
             .map(Rule::id)
             .map(id -> id.value());
@@ -170,8 +170,8 @@ public record ReviewFiguresCalculator(CaseFile caseFile, Instant now) {
 
   private static boolean dissent(KnownEntry known) {
     return known.isActive()
-        && (known.what() instanceof DisagreementRaised
-            || sitting(known.what()).stream()
+        && (known.event() instanceof DisagreementRaised
+            || sitting(known.event()).stream()
                 .flatMap(s -> s.votes().stream())
                 .anyMatch(v -> v.ballot() == Ballot.NO));
   }

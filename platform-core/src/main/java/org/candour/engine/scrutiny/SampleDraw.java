@@ -37,12 +37,12 @@ public record SampleDraw(String seed, int size) {
 
   /** Returns what is wrong with the parameters of a draw. */
   public static List<Reason> validate(String seed, int size, LocalDate from, LocalDate to) {
-    List<Reason> wrong = new ArrayList<>();
+    List<Reason> errors = new ArrayList<>();
     if (size < 1 || size > MOST) {
-      wrong.add(Reason.input("size", "The sample size must be between 1 and " + MOST + " cases."));
+      errors.add(Reason.input("size", "The sample size must be between 1 and " + MOST + " cases."));
     }
     if (!isSeed(seed)) {
-      wrong.add(
+      errors.add(
           Reason.input(
               "seed",
               "The seed must be 1 to "
@@ -50,9 +50,9 @@ public record SampleDraw(String seed, int size) {
                   + " letters (a to z), numbers or hyphens, with no spaces."));
     }
     if (to.isBefore(from)) {
-      wrong.add(Reason.input("to", "The end date must be the same as or after the start date."));
+      errors.add(Reason.input("to", "The end date must be the same as or after the start date."));
     }
-    return wrong;
+    return errors;
   }
 
   /** Draws from these references and returns the sample in draw order. */

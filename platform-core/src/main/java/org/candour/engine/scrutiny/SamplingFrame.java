@@ -47,7 +47,7 @@ public record SamplingFrame(LocalDate from, LocalDate to, Optional<String> conce
   }
 
   /** Returns a phrase to follow a number: "cases referred from ... to ...". */
-  public String words() {
+  public String displayText() {
     return "cases " + referred();
   }
 

@@ -123,7 +123,7 @@ public final class CaseSummariser {
         review.steps().stream()
             .filter(
                 status ->
-                    status.step().asks().stream()
+                    status.step().questions().stream()
                         .filter(ask -> ask.document().signsOff().isPresent())
                         .anyMatch(
                             ask -> published.isEmpty() || published.contains(ask.field().id())))
@@ -141,7 +141,7 @@ public final class CaseSummariser {
     return entries.stream()
         .filter(
             entry ->
-                entry.what() instanceof PublicationEvent.ReleasePublished release
+                entry.event() instanceof PublicationEvent.ReleasePublished release
                     && release.review().equals(review.review())
                     && steps.contains(release.step()))
         .map(entry -> entry.happened().day())

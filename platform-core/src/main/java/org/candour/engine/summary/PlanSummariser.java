@@ -21,10 +21,10 @@ record PlanSummariser(List<KnownEntry> entries) {
             each ->
                 new RecommendationSummary(
                     each.recommendation(),
-                    dayOf(entry -> entry.place() == each.place()).orElseThrow(),
+                    dayOf(entry -> entry.sequence() == each.sequence()).orElseThrow(),
                     each.answer()
                         .filter(answer -> each.needsNoAction())
-                        .flatMap(answer -> dayOf(entry -> entry.what().equals(answer)))))
+                        .flatMap(answer -> dayOf(entry -> entry.event().equals(answer)))))
         .toList();
   }
 
@@ -38,7 +38,7 @@ record PlanSummariser(List<KnownEntry> entries) {
   /** Returns every action by its id. */
   Map<String, ActionSummary> actions() {
     List<KnownEntry> ofPlan =
-        entries.stream().filter(entry -> entry.what() instanceof ActionPlanEvent).toList();
+        entries.stream().filter(entry -> entry.event() instanceof ActionPlanEvent).toList();
     Map<String, ActionSummary> actions = new HashMap<>();
     for (LocalDate day :
         ofPlan.stream().map(entry -> entry.happened().day()).distinct().sorted().toList()) {

@@ -103,13 +103,13 @@ public record AccountRequestWords(Roster roster, Map<String, String> names) {
 
   private static String answer(AccountConfirmationRequested request, String field) {
     return Optional.ofNullable(request.answers().get(field))
-        .map(value -> value.open().words())
+        .map(value -> value.open().displayText())
         .orElse("not provided");
   }
 
-  private String forInvitee(long place) {
+  private String forInvitee(long sequence) {
     return roster
-        .accountRequest(place)
+        .accountRequest(sequence)
         .map(request -> " for " + nameOf(request.invited()))
         .orElse("");
   }

@@ -53,7 +53,7 @@ public record CaseEntryFormatter(
     return new FormattedEntry(
         entry,
         text.title(),
-        text.says(),
+        text.sentences(),
         name.equalsIgnoreCase(capacity)
             ? capacity
             : name + (capacity.isEmpty() ? "" : ", " + capacity),
@@ -66,12 +66,12 @@ public record CaseEntryFormatter(
   }
 
   private EntryText text(JournalEntry entry) {
-    if (entry.what() instanceof ContactEvent contact) {
+    if (entry.event() instanceof ContactEvent contact) {
       return new ContactEntryFormatter(names(frameworkOf(entry)), history).text(contact);
     }
-    return entry.what() instanceof FamilyEvent event
+    return entry.event() instanceof FamilyEvent event
         ? FamilyEntryFormatter.text(event, history)
-        : CaseEventFormatter.text(entry.what(), names(frameworkOf(entry)));
+        : CaseEventFormatter.text(entry.event(), names(frameworkOf(entry)));
   }
 
   private Optional<Framework> frameworkOf(JournalEntry entry) {
@@ -104,7 +104,7 @@ public record CaseEntryFormatter(
         .field(id)
         .or(() -> questions().filter(field -> field.id().equals(id)).findFirst())
         .map(field -> FormattedAnswer.of(field, value))
-        .orElseGet(() -> new FormattedAnswer(id, value.words()));
+        .orElseGet(() -> new FormattedAnswer(id, value.displayText()));
   }
 
   /** Returns the questions of the framework versions that the case's reviews use. */
@@ -113,7 +113,7 @@ public record CaseEntryFormatter(
   }
 
   private List<FormattedAnswer> answers(JournalEntry entry) {
-    Map<String, Value> values = entry.what().answers();
+    Map<String, Value> values = entry.event().answers();
     return fields(entry).stream()
         .map(field -> FormattedAnswer.of(field, values.getOrDefault(field.id(), new Value.Nil())))
         .toList();
@@ -121,15 +121,15 @@ public record CaseEntryFormatter(
 
   /** Returns the fields that an entry answers, in the order they were asked. */
   public List<Field> fields(JournalEntry entry) {
-    if (entry.what() instanceof FamilyEvent event) {
+    if (entry.event() instanceof FamilyEvent event) {
       return FamilyEntryFormatter.fields(event, history);
     }
-    Map<String, Value> values = entry.what().answers();
+    Map<String, Value> values = entry.event().answers();
     List<Field> fields = new ArrayList<>();
-    if (entry.what() instanceof AuditEvent) {
+    if (entry.event() instanceof AuditEvent) {
       AuditFields.ALL.stream().filter(f -> values.containsKey(f.id())).forEach(fields::add);
     }
-    if (entry.what() instanceof ContactEvent contact) {
+    if (entry.event() instanceof ContactEvent contact) {
       ContactFields.of(contact).stream()
           .filter(f -> values.containsKey(f.id()))
           .forEach(fields::add);
@@ -177,13 +177,13 @@ public record CaseEntryFormatter(
   private List<PathwayQuestion> questions(JournalEntry entry) {
     String step = text(entry).step();
     boolean referral =
-        entry.what() instanceof ReviewEvent.ReviewOpened
-            || entry.what() instanceof CorrectionEvent.Corrected;
+        entry.event() instanceof ReviewEvent.ReviewOpened
+            || entry.event() instanceof CorrectionEvent.Corrected;
     return step.isEmpty() && !referral ? List.of() : questions(step, frameworkOf(entry));
   }
 
   private List<PathwayQuestion> questions(String step, Optional<Framework> judged) {
-    List<PathwayQuestion> asks = new ArrayList<>();
+    List<PathwayQuestion> questions = new ArrayList<>();
     assessment.all().stream()
         .map(ReviewStatus::type)
         .flatMap(
@@ -193,11 +193,11 @@ public record CaseEntryFormatter(
                     Stream.of(type)))
         .forEach(
             type -> {
-              type.step(step).map(Step::asks).ifPresent(asks::addAll);
+              type.step(step).map(Step::questions).ifPresent(questions::addAll);
               if (step.isEmpty()) {
-                asks.addAll(type.referral().asks());
+                questions.addAll(type.referral().questions());
               }
             });
-    return asks;
+    return questions;
   }
 }

@@ -43,22 +43,22 @@ record ClosureEntryFormatter(List<JournalEntry> history) {
     return history.stream()
         .filter(
             e ->
-                e.what() instanceof DaysAnswered daysAnswered
-                    && daysAnswered.place() == entry.place())
+                e.event() instanceof DaysAnswered daysAnswered
+                    && daysAnswered.place() == entry.sequence())
         .map(
             e ->
-                ((DaysAnswered) e.what()).agreed()
-                    ? "Approved in entry " + e.place() + "."
-                    : "Rejected in entry " + e.place() + ", so it never took effect.")
+                ((DaysAnswered) e.event()).agreed()
+                    ? "Approved in entry " + e.sequence() + "."
+                    : "Rejected in entry " + e.sequence() + ", so it never took effect.")
         .findFirst();
   }
 
   /**
    * Describes the closed days that an entry refers to, following a reopening back to its closure.
    */
-  private String closedDays(long place) {
+  private String closedDays(long sequence) {
     Optional<JournalEvent> what =
-        history.stream().filter(e -> e.place() == place).map(JournalEntry::what).findFirst();
+        history.stream().filter(e -> e.sequence() == sequence).map(JournalEntry::event).findFirst();
     return what.flatMap(
             event ->
                 event instanceof DaysClosed closed

@@ -11,7 +11,7 @@ record CommissionEntryFormatter(CaseNames names) {
   EntryText text(CommissionEvent event) {
     if (event instanceof CommissionEvent.CandidateRecorded candidate) {
       List<String> details = new ArrayList<>();
-      details.add("Quote: " + new Value.Money(candidate.pence()).words() + ".");
+      details.add("Quote: " + new Value.Money(candidate.pence()).displayText() + ".");
       candidate
           .answer()
           .ifPresent(id -> details.add(names.choice(event.review(), candidate.step(), id) + "."));
@@ -22,7 +22,7 @@ record CommissionEntryFormatter(CaseNames names) {
     }
     if (event instanceof CommissionEvent.CostRecorded cost) {
       return EntryText.of(
-          cost.costKind().label() + " recorded", new Value.Money(cost.pence()).words() + ".");
+          cost.costKind().label() + " recorded", new Value.Money(cost.pence()).displayText() + ".");
     }
     if (event instanceof CommissionEvent.ReviewerAsked asked) {
       return EntryText.of(

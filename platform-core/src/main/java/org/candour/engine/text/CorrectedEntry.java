@@ -19,12 +19,12 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
   private List<JournalEntry> corrections() {
     return history.stream()
         .filter(JournalEntry::effective)
-        .filter(e -> e.what() instanceof Corrected c && c.place() == entry.place())
+        .filter(e -> e.event() instanceof Corrected c && c.place() == entry.sequence())
         .toList();
   }
 
   private static Corrected correctionEvent(JournalEntry correction) {
-    return (Corrected) correction.what();
+    return (Corrected) correction.event();
   }
 
   /** Returns whether it has been withdrawn. */
@@ -35,7 +35,7 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
 
   /** Returns its answers after corrections. */
   public Map<String, Value> answers() {
-    Map<String, Value> answers = new HashMap<>(entry.what().answers());
+    Map<String, Value> answers = new HashMap<>(entry.event().answers());
     for (JournalEntry correction : corrections()) {
       Corrected corrected = correctionEvent(correction);
       if (answers.containsKey(corrected.field())
@@ -65,10 +65,11 @@ public record CorrectedEntry(JournalEntry entry, List<JournalEntry> history) {
 
   private String describeCorrections(JournalEntry correction, Framework framework) {
     Corrected corrected = correctionEvent(correction);
-    String by = "in entry " + correction.place();
+    String by = "in entry " + correction.sequence();
     return switch (corrected.field()) {
       case Corrected.WITHDRAWN -> "Withdrawn " + by + ".";
-      case Corrected.HAPPENED -> "The date was corrected " + by + ": " + happened().words() + ".";
+      case Corrected.HAPPENED ->
+          "The date was corrected " + by + ": " + happened().displayText() + ".";
       default ->
           "“" + FrameworkNames.field(framework, corrected.field()) + "” was corrected " + by + ".";
     };

@@ -91,9 +91,9 @@ record DecisionEntryFormatter(CaseNames names) {
     return adopting(sitting(disagreementSettled.sitting()), disagreementSettled.adopts());
   }
 
-  private static List<String> adopting(List<String> says, Optional<Long> adopts) {
+  private static List<String> adopting(List<String> sentences, Optional<Long> adopts) {
     return Stream.concat(
-            says.stream(),
+            sentences.stream(),
             adopts.stream()
                 .map(sequenceNumber -> "Adopts the report in entry " + sequenceNumber + "."))
         .toList();
@@ -118,7 +118,7 @@ record DecisionEntryFormatter(CaseNames names) {
         .map(names.framework().escalationPaths()::get)
         .flatMap(path -> path.from(disagreementEscalated.rung(), names.assessment().facts()))
         .flatMap(rung -> rung.owner())
-        .map(who -> "Escalated to " + who.name() + ".");
+        .map(owner -> "Escalated to " + owner.name() + ".");
   }
 
   private EntryText endorsed(EndorsementGiven endorsementGiven) {

@@ -10,16 +10,16 @@ import org.candour.domain.time.LondonTime;
  *
  * @param step the step whose questions its answers belong to; empty for a referral
  */
-record EntryText(String title, String step, List<String> says) {
+record EntryText(String title, String step, List<String> sentences) {
   /** The text for an event that has no description of its own. */
   static final EntryText GENERIC = of("Recorded");
 
-  static EntryText of(String title, String... says) {
-    return new EntryText(title, "", List.of(says));
+  static EntryText of(String title, String... sentences) {
+    return new EntryText(title, "", List.of(sentences));
   }
 
-  static EntryText of(String title, String step, List<String> says) {
-    return new EntryText(title, step, says);
+  static EntryText of(String title, String step, List<String> sentences) {
+    return new EntryText(title, step, sentences);
   }
 
   /** Returns the end of a title that names a last day; empty if there is none. */

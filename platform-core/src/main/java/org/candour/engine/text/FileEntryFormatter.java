@@ -27,7 +27,7 @@ record FileEntryFormatter(CaseNames names) {
         fileAttached
             .file()
             .replaces()
-            .map(place -> "It replaces the file in entry " + place + ".")
+            .map(sequence -> "It replaces the file in entry " + sequence + ".")
             .stream()
             .toArray(String[]::new));
   }

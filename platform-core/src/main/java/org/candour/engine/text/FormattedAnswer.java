@@ -18,7 +18,7 @@ public record FormattedAnswer(String label, String answer, boolean chronology) {
   static FormattedAnswer of(Field field, Value value) {
     return new FormattedAnswer(
         field.label(),
-        field.words(value),
+        field.displayText(value),
         field.kind() == FieldKind.CHRONOLOGY && value.open() instanceof Value.Rows);
   }
 }

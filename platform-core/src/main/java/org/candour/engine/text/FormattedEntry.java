@@ -9,21 +9,21 @@ import org.candour.domain.time.LondonTime;
 /**
  * A journal entry formatted for display.
  *
- * @param says the details, one sentence each
+ * @param sentences the details, one sentence each
  * @param by who recorded it
  * @param later the corrections made by later entries
  */
 public record FormattedEntry(
     JournalEntry entry,
     String title,
-    List<String> says,
+    List<String> sentences,
     String by,
     List<FormattedAnswer> answers,
     List<String> later) {
 
   /** Formats the event time. */
   public String when() {
-    return stamp().happened().words();
+    return stamp().happened().displayText();
   }
 
   /**

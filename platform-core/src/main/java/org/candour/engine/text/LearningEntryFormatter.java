@@ -26,7 +26,7 @@ record LearningEntryFormatter(CaseNames names) {
     }
     if (event instanceof LearningEvent.LearningMeetingArranged arranged) {
       return EntryText.of(
-          "Learning event arranged for " + arranged.startsAt().words(),
+          "Learning event arranged for " + arranged.startsAt().displayText(),
           "Invited: " + agencies(arranged.agencies()));
     }
     if (event instanceof LearningEvent.AttendeeNamed named) {

@@ -28,6 +28,6 @@ final class OrganisationEntryFormatter {
 
   private static Stream<String> detail(JournalEvent event, String answer, String label) {
     return Stream.ofNullable(event.answers().get(answer))
-        .map(value -> label + ": " + value.open().words() + ".");
+        .map(value -> label + ": " + value.open().displayText() + ".");
   }
 }

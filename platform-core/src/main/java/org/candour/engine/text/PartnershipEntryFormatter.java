@@ -92,11 +92,11 @@ public record PartnershipEntryFormatter(
     return new FormattedEntry(
         entry,
         title(entry),
-        details(entry.what()),
+        details(entry.event()),
         name == null ? capacity : name + ", " + capacity,
-        answers(entry.what()),
+        answers(entry.event()),
         withdrawal(entry)
-            .map(e -> "Withdrawn in entry " + e.place() + " and no longer in effect.")
+            .map(e -> "Withdrawn in entry " + e.sequence() + " and no longer in effect.")
             .or(() -> closures().approvalOutcome(entry))
             .stream()
             .toList());
@@ -104,7 +104,7 @@ public record PartnershipEntryFormatter(
 
   /** Returns an entry's title. */
   public String title(JournalEntry entry) {
-    JournalEvent event = entry.what();
+    JournalEvent event = entry.event();
     if (event instanceof PersonNamed personNamed) {
       return "Name recorded: " + name(personNamed.person());
     }
@@ -200,17 +200,19 @@ public record PartnershipEntryFormatter(
   private List<String> details(JournalEvent event) {
     if (event instanceof PersonNamed personNamed) {
       Value name = personNamed.answers().getOrDefault(PersonNamed.NAME, new Value.Erased());
-      List<String> says = new ArrayList<>();
-      says.add(
-          name.words()
+      List<String> sentences = new ArrayList<>();
+      sentences.add(
+          name.displayText()
               + (InvitedPerson.isProvisional(personNamed.person())
                   ? roster.movedBy(personNamed.person()).isPresent()
                       ? ", for a new account."
                       : ", who was invited."
                   : ", account ID " + personNamed.person() + "."));
       Optional.ofNullable(personNamed.answers().get(PersonNamed.ADDRESS))
-          .ifPresent(address -> says.add("Work email address: " + address.open().words() + "."));
-      return says;
+          .ifPresent(
+              address ->
+                  sentences.add("Work email address: " + address.open().displayText() + "."));
+      return sentences;
     }
     if (event instanceof PersonInvited invited) {
       return List.of(
@@ -257,7 +259,7 @@ public record PartnershipEntryFormatter(
       String drawn =
           "From the "
               + new SamplingFrame(sampleDrawn.from(), sampleDrawn.to(), sampleDrawn.concept())
-                  .words()
+                  .displayText()
               + ", using the seed "
               + sampleDrawn.seed()
               + ".";
@@ -305,11 +307,11 @@ public record PartnershipEntryFormatter(
   }
 
   private static List<String> restoreDetails(DatabaseRestored databaseRestored) {
-    List<String> says = new ArrayList<>();
-    says.add("The backup was made on " + LondonTime.format(databaseRestored.backup()) + ".");
-    says.add("Anything recorded after that was lost and must be entered again.");
+    List<String> sentences = new ArrayList<>();
+    sentences.add("The backup was made on " + LondonTime.format(databaseRestored.backup()) + ".");
+    sentences.add("Anything recorded after that was lost and must be entered again.");
     if (databaseRestored.lost() > 0) {
-      says.add(
+      sentences.add(
           (databaseRestored.lost() == databaseRestored.kept() + 1
                   ? "Signed head " + databaseRestored.lost() + " was lost."
                   : "Signed heads "
@@ -321,7 +323,7 @@ public record PartnershipEntryFormatter(
               + databaseRestored.hash()
               + ".");
     }
-    return says;
+    return sentences;
   }
 
   private List<String> contactDetails(HowToReach howToReach) {
@@ -359,21 +361,22 @@ public record PartnershipEntryFormatter(
   private List<FormattedAnswer> answers(JournalEvent event) {
     Map<String, Value> values = event.answers();
     List<FormattedAnswer> lines = new ArrayList<>();
-    for (Field field : framework.appointmentAsks().values()) {
+    for (Field field : framework.appointmentQuestions().values()) {
       Optional.ofNullable(values.get(field.id()))
           .ifPresent(value -> lines.add(FormattedAnswer.of(field, value)));
     }
     Optional.ofNullable(values.get("reason"))
         .or(() -> Optional.ofNullable(values.get("why")))
-        .ifPresent(reason -> lines.add(new FormattedAnswer("Reason", reason.words())));
+        .ifPresent(reason -> lines.add(new FormattedAnswer("Reason", reason.displayText())));
     values.keySet().stream()
-        .filter(id -> !framework.appointmentAsks().containsKey(id))
+        .filter(id -> !framework.appointmentQuestions().containsKey(id))
         .filter(id -> !NOT_DECLARED.contains(id))
         .sorted()
         .forEach(
             id ->
                 lines.add(
-                    new FormattedAnswer(id, values.getOrDefault(id, new Value.Erased()).words())));
+                    new FormattedAnswer(
+                        id, values.getOrDefault(id, new Value.Erased()).displayText())));
     return lines;
   }
 
@@ -388,22 +391,23 @@ public record PartnershipEntryFormatter(
     if (field.equals(OrganisationEvent.OrganisationRecorded.LOCATION)) {
       return "Location";
     }
-    Field asked = framework.appointmentAsks().get(field);
+    Field asked = framework.appointmentQuestions().get(field);
     return asked == null ? LABELS.getOrDefault(field, field) : asked.label();
   }
 
   /** Formats an answer's value. */
   public String formatValue(String field, Value value) {
-    Field asked = framework.appointmentAsks().get(field);
+    Field asked = framework.appointmentQuestions().get(field);
     if (field.equals(HowToReach.COVERED_BY) && value.open() instanceof Value.Text by) {
       return names.getOrDefault(by.text(), by.text());
     }
-    return asked == null ? value.open().words() : asked.words(value);
+    return asked == null ? value.open().displayText() : asked.displayText(value);
   }
 
   private Optional<JournalEntry> withdrawal(JournalEntry entry) {
     return history.stream()
-        .filter(e -> e.what() instanceof Corrected corrected && corrected.place() == entry.place())
+        .filter(
+            e -> e.event() instanceof Corrected corrected && corrected.place() == entry.sequence())
         .filter(JournalEntry::effective)
         .findFirst();
   }

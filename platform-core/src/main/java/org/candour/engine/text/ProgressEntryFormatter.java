@@ -34,7 +34,7 @@ record ProgressEntryFormatter(CaseNames names) {
       return EntryText.of(
           "Date set: " + names.step(dayPlanned.review(), dayPlanned.step()),
           dayPlanned.step(),
-          List.of(dayPlanned.on().words() + "."));
+          List.of(dayPlanned.on().displayText() + "."));
     }
     if (event instanceof Extended extended) {
       return EntryText.of(
@@ -51,12 +51,12 @@ record ProgressEntryFormatter(CaseNames names) {
   }
 
   private EntryText done(StepDone stepDone) {
-    List<String> says = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
     stepDone
         .agency()
         .ifPresent(
             a ->
-                says.add(
+                sentences.add(
                     FrameworkNames.agency(names.framework(), a)
                         + stepDone
                             .answer()
@@ -66,21 +66,23 @@ record ProgressEntryFormatter(CaseNames names) {
     if (stepDone.agency().isEmpty()) {
       stepDone
           .answer()
-          .ifPresent(x -> says.add(names.choice(stepDone.review(), stepDone.step(), x) + "."));
+          .ifPresent(x -> sentences.add(names.choice(stepDone.review(), stepDone.step(), x) + "."));
     }
     stepDone
         .writtenBy()
         .ifPresent(
             writer ->
-                says.add(
+                sentences.add(
                     names.person(writer)
                         + " wrote this return. The sender approved it for the agency."));
     stepDone
         .notice()
         .ifPresent(
-            place -> says.add("The notice in entry " + place + " was emailed to all recipients."));
+            sequence ->
+                sentences.add(
+                    "The notice in entry " + sequence + " was emailed to all recipients."));
     return EntryText.of(
-        names.completedStep(stepDone.review(), stepDone.step()), stepDone.step(), says);
+        names.completedStep(stepDone.review(), stepDone.step()), stepDone.step(), sentences);
   }
 
   private EntryText planned(SittingPlanned sittingPlanned) {
@@ -88,7 +90,7 @@ record ProgressEntryFormatter(CaseNames names) {
         "Meeting booked: " + names.step(sittingPlanned.review(), sittingPlanned.step()),
         FrameworkNames.body(names.framework(), sittingPlanned.body())
             + ", "
-            + sittingPlanned.on().words()
+            + sittingPlanned.on().displayText()
             + ".");
   }
 }

@@ -53,7 +53,7 @@ public record Authority(Optional<Framework> framework, Appointments appointments
    */
   public static boolean isPersonalStatement(
       JournalEntry entry, FrameworkHistory frameworks, Appointments appointments) {
-    JournalEvent event = entry.what();
+    JournalEvent event = entry.event();
     boolean word =
         event instanceof EndorsementGiven
             || event instanceof Agreed

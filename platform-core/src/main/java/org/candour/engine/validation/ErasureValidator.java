@@ -66,9 +66,9 @@ public final class ErasureValidator {
       Erasure erasure, List<JournalEntry> journal, ValidationResult result) {
     Optional<Value> stored =
         journal.stream()
-            .filter(e -> e.place() == erasure.place())
+            .filter(e -> e.sequence() == erasure.place())
             .findFirst()
-            .flatMap(e -> Optional.ofNullable(e.what().answers().get(erasure.field())));
+            .flatMap(e -> Optional.ofNullable(e.event().answers().get(erasure.field())));
     if (stored.isEmpty()) {
       result.addViolation(
           Reason.integrity(

@@ -13,7 +13,7 @@ public final class EventTimeRule {
 
   public static List<Reason> check(Proposal proposal) {
     boolean act = proposal.basis() == EntryBasis.ACT;
-    String when = " You entered " + proposal.happened().words() + ".";
+    String when = " You entered " + proposal.happened().displayText() + ".";
     if (proposal.happened().start().isAfter(proposal.now())) {
       String what = act ? "The date and time" : "The date it happened";
       return List.of(

@@ -18,7 +18,7 @@ import org.candour.domain.time.EventTime;
 /** An entry with later corrections applied. The stored entry itself remains as it was validated. */
 public record KnownEntry(
     JournalEntry entry,
-    JournalEvent what,
+    JournalEvent event,
     EventTime happened,
     boolean withdrawn,
     boolean confirmed) {
@@ -33,16 +33,16 @@ public record KnownEntry(
         break;
       }
       KnownEntry next =
-          new KnownEntry(entry, entry.what(), entry.metadata().happened(), false, false);
+          new KnownEntry(entry, entry.event(), entry.metadata().happened(), false, false);
       known.add(next);
-      if (entry.what() instanceof Corrected correction && entry.effective()) {
+      if (entry.event() instanceof Corrected correction && entry.effective()) {
         replace(known, correction.place(), earlier -> earlier.corrected(correction))
             .filter(KnownEntry::withdrawn)
             .flatMap(KnownEntry::confirmedBy)
-            .ifPresent(place -> replace(known, place, earlier -> earlier.confirmed(false)));
-      } else if (entry.what() instanceof RecordAnswered) {
+            .ifPresent(sequence -> replace(known, sequence, earlier -> earlier.confirmed(false)));
+      } else if (entry.event() instanceof RecordAnswered) {
         confirmedBy(next)
-            .ifPresent(place -> replace(known, place, earlier -> earlier.confirmed(true)));
+            .ifPresent(sequence -> replace(known, sequence, earlier -> earlier.confirmed(true)));
       }
     }
     return known;
@@ -50,9 +50,9 @@ public record KnownEntry(
 
   /** Changes and returns an entry, which a filtered journal may lack. */
   private static Optional<KnownEntry> replace(
-      List<KnownEntry> known, long place, UnaryOperator<KnownEntry> change) {
+      List<KnownEntry> known, long sequence, UnaryOperator<KnownEntry> change) {
     for (int index = known.size() - 1; index >= 0; index--) {
-      if (known.get(index).place() == place) {
+      if (known.get(index).sequence() == sequence) {
         known.set(index, change.apply(known.get(index)));
         return Optional.of(known.get(index));
       }
@@ -62,31 +62,31 @@ public record KnownEntry(
 
   /** Returns the sequence number of the entry that this one confirms, if any. */
   private static Optional<Long> confirmedBy(KnownEntry known) {
-    return known.what() instanceof RecordAnswered recordAnswered
+    return known.event() instanceof RecordAnswered recordAnswered
             && recordAnswered.answer() == RecordAnswered.Answer.CONFIRMED
         ? Optional.of(recordAnswered.place())
         : Optional.empty();
   }
 
   private KnownEntry confirmed(boolean now) {
-    return new KnownEntry(entry, what, happened, withdrawn, now);
+    return new KnownEntry(entry, event, happened, withdrawn, now);
   }
 
   KnownEntry corrected(Corrected by) {
     if (by.field().equals(Corrected.WITHDRAWN)) {
-      return new KnownEntry(entry, what, happened, true, confirmed);
+      return new KnownEntry(entry, event, happened, true, confirmed);
     }
     if (by.field().equals(Corrected.HAPPENED)) {
       Value value = by.answers().get(Corrected.HAPPENED);
       EventTime when = value == null ? happened : value.moment().orElse(happened);
-      return new KnownEntry(entry, what, when, withdrawn, confirmed);
+      return new KnownEntry(entry, event, when, withdrawn, confirmed);
     }
     Value value = by.answers().get(by.field());
-    Map<String, Value> answers = new HashMap<>(what.answers());
+    Map<String, Value> answers = new HashMap<>(event.answers());
     if (value != null) {
       answers.put(by.field(), value);
     }
-    return new KnownEntry(entry, what.withAnswers(answers), happened, withdrawn, confirmed);
+    return new KnownEntry(entry, event.withAnswers(answers), happened, withdrawn, confirmed);
   }
 
   /**
@@ -109,7 +109,7 @@ public record KnownEntry(
         && entry.verdict().marks().stream().noneMatch(m -> m.kind() == EntryFlag.Kind.BREACH);
   }
 
-  public long place() {
-    return entry.place();
+  public long sequence() {
+    return entry.sequence();
   }
 }

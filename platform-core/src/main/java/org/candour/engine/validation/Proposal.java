@@ -13,7 +13,7 @@ import org.candour.domain.time.EventTime;
 /**
  * A request to append events to a journal.
  *
- * @param what one or more events, accepted together or not at all
+ * @param events one or more events, accepted together or not at all
  * @param happened when they occurred; for an act it must be now
  * @param now the time of the request
  * @param why the reason given for overriding a rule that requires one
@@ -21,7 +21,7 @@ import org.candour.domain.time.EventTime;
  * @param undated whether a released client reported a past event without its date
  */
 public record Proposal(
-    List<JournalEvent> what,
+    List<JournalEvent> events,
     EventTime happened,
     Instant now,
     Actor by,
@@ -30,18 +30,18 @@ public record Proposal(
     Strictness strictness,
     boolean undated) {
   public Proposal {
-    what = List.copyOf(what);
+    events = List.copyOf(events);
   }
 
   /** Creates a proposal to which every requirement applies. */
   public Proposal(
-      List<JournalEvent> what,
+      List<JournalEvent> events,
       EventTime happened,
       Instant now,
       Actor by,
       EntryBasis basis,
       Optional<String> why) {
-    this(what, happened, now, by, basis, why, Strictness.FULL, false);
+    this(events, happened, now, by, basis, why, Strictness.FULL, false);
   }
 
   /**
@@ -54,7 +54,7 @@ public record Proposal(
     }
     Instant recorded = journal.get(journal.size() - 1).metadata().recorded();
     EventTime then = happened.equals(new AtInstant(now)) ? new AtInstant(recorded) : happened;
-    return new Proposal(what, then, recorded, by, basis, why, strictness, undated);
+    return new Proposal(events, then, recorded, by, basis, why, strictness, undated);
   }
 
   /** Whether a missing document or newly required answer is flagged instead of refused. */

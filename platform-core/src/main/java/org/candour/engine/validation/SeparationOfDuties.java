@@ -38,8 +38,8 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
       String earlierActor,
       ValidationResult result) {
     Optional<Sitting> now =
-        proposal.what().stream().flatMap(event -> event.basedOnSitting().stream()).findFirst();
-    Optional<Sitting> then = earlier.what().basedOnSitting();
+        proposal.events().stream().flatMap(event -> event.basedOnSitting().stream()).findFirst();
+    Optional<Sitting> then = earlier.event().basedOnSitting();
     if ((now.isEmpty() && reported(proposal.basis(), person()))
         || (!apart.agency()
             && then.isEmpty()
@@ -76,7 +76,7 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
                   now.isPresent()
                       ? "Record that those who were involved have left the meeting for this item."
                       : "Ask "
-                          + step.owner().said()
+                          + step.owner().displayText()
                           + " to assign it to a colleague who was not involved."));
     }
   }
@@ -107,10 +107,10 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
    * it.
    */
   private Set<String> agencies(JournalEntry earlier, Set<PersonId> people) {
-    if (earlier.what() instanceof ReviewOpened reviewOpened && !reviewOpened.agency().isEmpty()) {
+    if (earlier.event() instanceof ReviewOpened reviewOpened && !reviewOpened.agency().isEmpty()) {
       return Set.of(reviewOpened.agency());
     }
-    return earlier.what() instanceof StepDone stepDone && stepDone.agency().isPresent()
+    return earlier.event() instanceof StepDone stepDone && stepDone.agency().isPresent()
         ? Set.of(stepDone.agency().get())
         : people.stream()
             .flatMap(p -> authority.appointments().agenciesOf(p, authority.day()).stream())
@@ -118,7 +118,7 @@ public record SeparationOfDuties(Step step, Authority authority, Proposal propos
   }
 
   /** Finds the entry with a sequence number. */
-  public static Optional<JournalEntry> entryAt(long place, List<JournalEntry> journal) {
-    return journal.stream().filter(entry -> entry.place() == place).findFirst();
+  public static Optional<JournalEntry> entryAt(long sequence, List<JournalEntry> journal) {
+    return journal.stream().filter(entry -> entry.sequence() == sequence).findFirst();
   }
 }

@@ -14,7 +14,11 @@ import org.candour.domain.journal.ReviewStepKey;
 public record SupersededEntryCheck(List<KnownEntry> all) {
   public boolean isSuperseded(KnownEntry before) {
     return all.stream()
-        .anyMatch(k -> k.place() > before.place() && k.isActive() && same(k.what(), before.what()));
+        .anyMatch(
+            k ->
+                k.sequence() > before.sequence()
+                    && k.isActive()
+                    && same(k.event(), before.event()));
   }
 
   private static boolean same(JournalEvent event, JournalEvent other) {

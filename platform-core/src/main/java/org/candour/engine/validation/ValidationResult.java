@@ -48,7 +48,7 @@ public final class ValidationResult {
   private record Violation(Reason reason, String asMark) {}
 
   public void addViolation(Reason reason) {
-    addViolation(reason, reason.says());
+    addViolation(reason, reason.message());
   }
 
   /**
@@ -126,23 +126,23 @@ public final class ValidationResult {
                 reason.field().equals(Optional.of(field)) && level(reason) == Enforcement.REFUSE);
   }
 
-  public void flagLate(Rule rule, String says) {
-    marks.add(new EntryFlag(EntryFlag.Kind.LATE, Optional.of(rule.id().value()), says));
+  public void flagLate(Rule rule, String message) {
+    marks.add(new EntryFlag(EntryFlag.Kind.LATE, Optional.of(rule.id().value()), message));
   }
 
   /** Flags late recording to which no rule's limit applies. */
-  public void flagLate(String says) {
-    marks.add(new EntryFlag(EntryFlag.Kind.LATE, Optional.empty(), says));
+  public void flagLate(String message) {
+    marks.add(new EntryFlag(EntryFlag.Kind.LATE, Optional.empty(), message));
   }
 
-  public void note(Optional<Rule> rule, String says) {
-    marks.add(new EntryFlag(EntryFlag.Kind.NOTE, rule.map(r -> r.id().value()), says));
+  public void note(Optional<Rule> rule, String message) {
+    marks.add(new EntryFlag(EntryFlag.Kind.NOTE, rule.map(r -> r.id().value()), message));
   }
 
   /** Makes the entry ineffective until it is confirmed. */
-  public void waits(String says) {
+  public void waits(String message) {
     waits = true;
-    note(Optional.empty(), says);
+    note(Optional.empty(), message);
   }
 
   public void recordFinding(Rule rule, Finding finding) {
@@ -175,7 +175,7 @@ public final class ValidationResult {
             .withRemedy(
                 reason.remedy().map(r -> r + " ").orElse("")
                     + "Only the "
-                    + others.get().words()
+                    + others.get().displayText()
                     + " can depart from this rule, and must give a reason. If they have,"
                     + " the business unit can record it as a past event with their name"
                     + " and reason.");
@@ -194,10 +194,10 @@ public final class ValidationResult {
       Reason reason = violation.reason();
       Disposition fate = dispositionOf(reason, override);
       effective &= fate != Disposition.BREACH;
-      String says =
+      String message =
           violation.asMark()
               + (fate == Disposition.OVERRIDDEN ? reportedOverrideNote(reason, override) : "");
-      all.add(new EntryFlag(fate.mark, reason.rule().map(r -> r.id().value()), says));
+      all.add(new EntryFlag(fate.mark, reason.rule().map(r -> r.id().value()), message));
     }
     return new Verdict(effective && !waits, all, criteria);
   }
@@ -207,11 +207,11 @@ public final class ValidationResult {
     return reason
         .rule()
         .flatMap(Rule::setAside)
-        .filter(who -> !who.by(override.posts()))
+        .filter(authority -> !authority.by(override.posts()))
         .map(
-            who ->
+            authority ->
                 " The business unit reports that the "
-                    + who.words()
+                    + authority.displayText()
                     + " agreed to depart from the rule.")
         .orElse("");
   }

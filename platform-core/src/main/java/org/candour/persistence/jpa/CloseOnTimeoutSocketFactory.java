@@ -30,9 +30,9 @@ public final class CloseOnTimeoutSocketFactory extends StandardSocketFactory {
     }
 
     @Override
-    public int read(byte[] into, int from, int most) throws IOException {
+    public int read(byte[] into, int from, int maximum) throws IOException {
       try {
-        return in.read(into, from, most);
+        return in.read(into, from, maximum);
       } catch (SocketTimeoutException late) {
         close();
         throw late;

@@ -91,7 +91,7 @@ public class JpaInvitation {
     this.agency = "";
     this.post = "";
     this.invited = row.person().value();
-    this.place = row.place();
+    this.place = row.sequence();
     this.madeAt = row.made();
     this.validUntil = row.until();
   }

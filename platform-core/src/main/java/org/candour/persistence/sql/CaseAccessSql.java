@@ -13,7 +13,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * use scalar subqueries instead of EXISTS, which the planner would turn into a join over every
  * case.
  */
-record CaseAccessSql(PartnershipId p, AccessScope to) {
+record CaseAccessSql(PartnershipId partnership, AccessScope to) {
 
   /**
    * Returns the access condition, starting with "and".
@@ -38,7 +38,7 @@ record CaseAccessSql(PartnershipId p, AccessScope to) {
     if (!to.mayBeExcluded()) {
       return "true";
     }
-    values.add(p.value());
+    values.add(partnership.value());
     values.add(to.person().value());
     return "(select 1 from case_exclusion x where x.partnership = ? and x.case_id = "
         + column
@@ -47,7 +47,7 @@ record CaseAccessSql(PartnershipId p, AccessScope to) {
 
   /** Returns the condition that the user is excluded from the case. Exclusions are few. */
   String isExcluded(String column, List<Object> values) {
-    values.add(p.value());
+    values.add(partnership.value());
     values.add(to.person().value());
     return column
         + " in (select x.case_id from case_exclusion x where x.partnership = ? and x.person = ?)";
@@ -72,7 +72,7 @@ record CaseAccessSql(PartnershipId p, AccessScope to) {
   }
 
   private String partyRows(List<Object> values) {
-    values.add(p.value());
+    values.add(partnership.value());
     values.addAll(new TreeSet<>(to.parties()));
     values.add(to.day());
     return " from case_party q where q.partnership = ? and q.party in ("
@@ -89,7 +89,7 @@ record CaseAccessSql(PartnershipId p, AccessScope to) {
     if (to.everyCase() || to.parties().isEmpty()) {
       return hasAccess(column, values);
     }
-    values.add(p.value());
+    values.add(partnership.value());
     values.add(CaseAccessProjection.READS + "%");
     values.addAll(new TreeSet<>(to.parties()));
     values.add(to.day());

@@ -27,7 +27,7 @@ import org.candour.persistence.jpa.SqlTimestamps;
  * its own index range, because an IN list would be sorted in full. Access is checked per row by the
  * case's key.
  */
-record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
+record DueQuery(PartnershipId partnership, AccessScope to, DueFilter filter) {
   /** Matches recurring duties outside any case, which all users may see. */
   private static final String OF_NO_CASE =
       "(select 1 from review_case r where r.partnership = due.partnership and r.id = due.subject"
@@ -38,7 +38,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
 
   private static final String ORDER = " order by due_at, subject, line limit ?";
 
-  List<DueItem> rows(Sql sql, long before, int most) {
+  List<DueItem> rows(Sql sql, long before, int maximum) {
     if (matchesNoOwner()) {
       return List.of();
     }
@@ -46,12 +46,12 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
     String rows;
     if (owners().isEmpty()) {
       rows = fromDueDateIndex(values);
-    } else if (most > DueItem.PAGE && owners().size() > 1 && ownersHaveFewRows(sql)) {
+    } else if (maximum > DueItem.PAGE && owners().size() > 1 && ownersHaveFewRows(sql)) {
       rows = "due force index (due_owes)" + where(values) + ownerCondition(values);
     } else {
-      rows = fromOwnerIndex(before + most, values);
+      rows = fromOwnerIndex(before + maximum, values);
     }
-    values.add(most);
+    values.add(maximum);
     values.add(before);
     return sql.query(
         withCases("select * from " + rows + ORDER + " offset ?"), DueQuery::read, values);
@@ -59,7 +59,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
 
   /** Reads only the index, so it also counts rows that the filter or the user's access hides. */
   private boolean ownersHaveFewRows(Sql sql) {
-    List<Object> values = new ArrayList<>(List.of(p.value()));
+    List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
         "select 1 from due force index (due_owes) where partnership = ?" + ownerCondition(values);
     return sql.query(rows + " limit 1 offset " + FEW_ROWS, row -> true, values).isEmpty();
@@ -96,7 +96,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
   }
 
   /** Counts up to a limit, reading only the rows counted and those the user cannot access. */
-  long countUpTo(Sql sql, long most) {
+  long countUpTo(Sql sql, long maximum) {
     if (matchesNoOwner()) {
       return 0;
     }
@@ -104,7 +104,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
     String index = filter.responsibleParty().isEmpty() ? "due_moment" : "due_owes";
     String rows =
         "select 1 from due force index (" + index + ")" + where(values) + ownerCondition(values);
-    values.add(most);
+    values.add(maximum);
     return sql.query("select count(*) from (" + rows + " limit ?) m", row -> row.getLong(1), values)
         .get(0);
   }
@@ -122,7 +122,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
         "select count(*) from due"
             + filterConditions(values)
             + " and "
-            + new CaseAccessSql(p, to).isExcluded("due.subject", values)
+            + new CaseAccessSql(partnership, to).isExcluded("due.subject", values)
             + ownerCondition(values);
     return "select (" + all + ") - (" + kept + ")";
   }
@@ -149,7 +149,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
     return "due force index for order by (due_moment)" + where(values);
   }
 
-  private String fromOwnerIndex(long most, List<Object> values) {
+  private String fromOwnerIndex(long maximum, List<Object> values) {
     return owners().stream()
         .map(
             owes -> {
@@ -158,14 +158,14 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
                       + where(values)
                       + " and owes = ?";
               values.add(owes);
-              values.add(most);
+              values.add(maximum);
               return part + ORDER + ")";
             })
         .collect(Collectors.joining(" union all ", "(", ") m"));
   }
 
   private String where(List<Object> values) {
-    CaseAccessSql cases = new CaseAccessSql(p, to);
+    CaseAccessSql cases = new CaseAccessSql(partnership, to);
     String open = filterConditions(values) + cases.andOr("due.subject", OF_NO_CASE, values);
     if (to.everyCase()
         || filter.responsibleParty().filter(to.responsibleParty()::containsAll).isPresent()) {
@@ -188,7 +188,7 @@ record DueQuery(PartnershipId p, AccessScope to, DueFilter filter) {
 
   private String filterConditions(List<Object> values) {
     StringBuilder text = new StringBuilder(" where partnership = ?");
-    values.add(p.value());
+    values.add(partnership.value());
     filter
         .from()
         .ifPresent(t -> add(text, " and due_at >= ?", values, SqlTimestamps.forComparison(t)));

@@ -22,7 +22,7 @@ import org.candour.proof.ByteString;
  * Reads a partnership's appointments and changed accounts from both the projection and the journal,
  * as text for comparison.
  */
-record SqlAppointmentAuditReader(Sql sql, PartnershipId p) {
+record SqlAppointmentAuditReader(Sql sql, PartnershipId partnership) {
 
   AuditTrailSnapshot.Appointed read() {
     Map<String, AppointmentRow> listed = new HashMap<>();
@@ -30,21 +30,21 @@ record SqlAppointmentAuditReader(Sql sql, PartnershipId p) {
             "select id, person, agency, kind, body, holding, valid_from, valid_until, left_at,"
                 + " withdrawn from appointment where partnership = ?",
             SqlAppointmentAuditReader::appointment,
-            List.of(p.value()))
+            List.of(partnership.value()))
         .forEach(row -> listed.put(row.id(), row));
     List<StoredEntry> journal =
         sql.query(
             SqlAuditTrailSnapshot.ENTRIES + "subject = ? order by place",
             SqlAppointmentAuditReader::stored,
-            List.of(p.value(), Ids.ofPartnership(p)));
+            List.of(partnership.value(), Ids.ofPartnership(partnership)));
     return new AuditTrailSnapshot.Appointed(
         describe(listed, listedAccounts()),
         journal.isEmpty()
             ? Optional.empty()
             : Optional.of(
                 describe(
-                    ExpectedAppointmentRows.of(p, journal),
-                    ExpectedAppointmentRows.accounts(p, journal))));
+                    ExpectedAppointmentRows.of(partnership, journal),
+                    ExpectedAppointmentRows.accounts(partnership, journal))));
   }
 
   private static Map<String, String> describe(
@@ -69,7 +69,7 @@ record SqlAppointmentAuditReader(Sql sql, PartnershipId p) {
       sql.query(
               "select person, account from person where partnership = ? and account is not null",
               row -> Map.entry(new PersonId(row.getString(1)), new PersonId(row.getString(2))),
-              List.of(p.value()))
+              List.of(partnership.value()))
           .forEach(link -> accounts.put(link.getKey(), link.getValue()));
     }
     return accounts;

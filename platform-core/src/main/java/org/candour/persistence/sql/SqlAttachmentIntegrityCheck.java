@@ -18,7 +18,7 @@ import org.candour.proof.VerificationReport;
  * Verifies that every attached file is intact or was erased. It needs no key, because the entry
  * holds the hash of the encrypted chunks.
  */
-public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
+public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId partnership) {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_REPORTED = 50;
 
@@ -28,7 +28,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
    */
   private record Attached(
       String subject,
-      long place,
+      long sequence,
       String sealed,
       String file,
       int pieces,
@@ -53,7 +53,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
                 + " and e.kind in ('file-attached', 'meeting-file-attached')"
                 + " order by e.subject, e.place",
             SqlAttachmentIntegrityCheck::row,
-            List.of(p.value()));
+            List.of(partnership.value()));
     if (all.isEmpty()) {
       return record;
     }
@@ -119,7 +119,7 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
       sql.query(
               "select content from file_piece where partnership = ? and file = ? and number = ?",
               row -> row.getBytes(1),
-              List.of(p.value(), attached.file(), number))
+              List.of(partnership.value(), attached.file(), number))
           .forEach(sha256::update);
     }
     return HexFormat.of().formatHex(sha256.digest());
@@ -136,8 +136,8 @@ public record SqlAttachmentIntegrityCheck(Sql sql, PartnershipId p) {
   private static IntegrityViolation violation(Attached attached) {
     return new IntegrityViolation(
         IntegrityViolation.Kind.FILE,
-        "The journal of " + attached.subject() + ", entry " + attached.place(),
-        attached.place(),
+        "The journal of " + attached.subject() + ", entry " + attached.sequence(),
+        attached.sequence(),
         attached.there()
             ? "the attached file is corrupt or was changed."
             : "the attached file is missing, and no erasure is recorded.");

@@ -41,14 +41,14 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
           + " where partnership = ? and ";
 
   private final Sql sql;
-  private final PartnershipId p;
+  private final PartnershipId partnershipId;
   private final List<Counted> journals;
   private int journalIndex;
   private long entriesRead;
 
   public SqlAuditTrailSnapshot(Sql sql, PartnershipId partnership) {
     this.sql = sql;
-    this.p = partnership;
+    this.partnershipId = partnership;
     this.journals = loadJournals();
   }
 
@@ -60,7 +60,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
     sql.query(
             "select distinct body from meeting where partnership = ?",
             row -> row.getString(1),
-            List.of(p.value()))
+            List.of(partnershipId.value()))
         .forEach(body -> bodies.put(Ids.ofBody(body), body));
     return sql.query(
         "select s.id, s.kind, c.reference, coalesce(m.place, 0) from subject s"
@@ -76,22 +76,22 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
                     Optional.ofNullable(row.getString(3)),
                     Optional.ofNullable(bodies.get(row.getString(1)))),
                 row.getLong(4)),
-        List.of(p.value(), p.value()));
+        List.of(partnershipId.value(), partnershipId.value()));
   }
 
   @Override
   public String partnership() {
-    return p.value();
+    return partnershipId.value();
   }
 
   @Override
   public List<VerificationKey> keys() {
-    return new SqlTreeHeadRepository(sql).keys(p);
+    return new SqlTreeHeadRepository(sql).keys(partnershipId);
   }
 
   @Override
-  public List<SignedTreeHead> heads(long after, int most) {
-    return new SqlTreeHeadRepository(sql).after(p, after, most);
+  public List<SignedTreeHead> heads(long after, int maximum) {
+    return new SqlTreeHeadRepository(sql).after(partnershipId, after, maximum);
   }
 
   @Override
@@ -101,7 +101,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
             + " on h.partnership = l.partnership and h.counter = l.counter"
             + " where l.partnership = ? and l.counter between ? and ? order by l.counter",
         SqlTreeHeadRepository::stamped,
-        List.of(p.value(), from, to));
+        List.of(partnershipId.value(), from, to));
   }
 
   @Override
@@ -115,12 +115,12 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
                     MerkleLeaf.ofText(
                         MerkleLeaf.Kind.FRAMEWORK, row.getInt(1), ByteString.of(row.getBytes(2))),
                     ByteString.of(row.getBytes(3))),
-            List.of(p.value())));
+            List.of(partnershipId.value())));
     texts.addAll(
         sql.query(
             "select version, body from calendar where partnership = ? order by version",
             row -> calendar(row.getInt(1), ByteString.of(row.getBytes(2))),
-            List.of(p.value())));
+            List.of(partnershipId.value())));
     return texts;
   }
 
@@ -143,7 +143,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
   private List<Part> slice(Counted counted) {
     String id = counted.journal().id();
     long to = Math.min(entriesRead + SLICE_SIZE, counted.last());
-    List<Object> range = List.of(p.value(), id, entriesRead + 1, to);
+    List<Object> range = List.of(partnershipId.value(), id, entriesRead + 1, to);
     String where = "subject = ? and place between ? and ?";
     List<AuditEntryRow> rows =
         sql.query(ENTRIES + where + " order by place", SqlAuditTrailSnapshot::row, range);
@@ -169,7 +169,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
     }
     String first = journals.get(from).journal().id();
     String last = journals.get(journalIndex - 1).journal().id();
-    List<Object> range = List.of(p.value(), first, last);
+    List<Object> range = List.of(partnershipId.value(), first, last);
     String where = "subject between ? and ? order by subject, place";
     Map<String, List<AuditEntryRow>> rows = new HashMap<>();
     sql.query(ENTRIES + where, SqlAuditTrailSnapshot::row, range)
@@ -199,7 +199,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
             + " where l.partnership = ? and l.kind = 'journal' and l.id between ? and ?"
             + " order by l.id, l.counter",
         SqlTreeHeadRepository::stamped,
-        List.of(p.value(), first, last));
+        List.of(partnershipId.value(), first, last));
   }
 
   @Override
@@ -207,7 +207,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
     return sql.query(
         ENTRIES + "subject = ? order by place",
         SqlAuditTrailSnapshot::row,
-        List.of(p.value(), subject));
+        List.of(partnershipId.value(), subject));
   }
 
   private static AuditEntryRow row(ResultSet row) throws SQLException {
@@ -244,7 +244,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
 
   @Override
   public Appointed appointed() {
-    return new SqlAppointmentAuditReader(sql, p).read();
+    return new SqlAppointmentAuditReader(sql, partnershipId).read();
   }
 
   @Override
@@ -253,7 +253,7 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
     sql.query(
             "select for_year, last_given from reference_counter where partnership = ?",
             row -> Map.entry(row.getInt(1), row.getLong(2)),
-            List.of(p.value()))
+            List.of(partnershipId.value()))
         .forEach(e -> numbers.put(e.getKey(), e.getValue()));
     return numbers;
   }
@@ -264,6 +264,6 @@ public final class SqlAuditTrailSnapshot implements AuditTrailSnapshot {
         sql.query(
             "select reference from review_case where partnership = ?",
             row -> row.getString(1),
-            List.of(p.value())));
+            List.of(partnershipId.value())));
   }
 }

@@ -70,11 +70,12 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
   private record Numbered(CaseRow row, long number) {}
 
   @Override
-  public ChangedCases since(PartnershipId partnership, AccessScope scope, long number, int most) {
+  public ChangedCases since(
+      PartnershipId partnership, AccessScope scope, long number, int maximum) {
     ChangedCases newest = newest(partnership);
     List<Object> values = new ArrayList<>(List.of(partnership.value(), number));
     String open = new CaseAccessSql(partnership, scope).and("c.id", values);
-    values.add(most + 1);
+    values.add(maximum + 1);
     List<Numbered> found =
         sql.query(
             "select c.* from review_case c where c.partnership = ? and c.changed > ? and not c.matter"
@@ -82,11 +83,11 @@ public record SqlCaseChangeRepository(Sql sql) implements CaseChangeRepository {
                 + " order by c.changed limit ?",
             row -> new Numbered(SqlCaseRepository.row(row), row.getLong("changed")),
             values);
-    boolean more = found.size() > most;
-    List<Numbered> shown = more ? found.subList(0, most) : found;
+    boolean more = found.size() > maximum;
+    List<Numbered> shown = more ? found.subList(0, maximum) : found;
     return new ChangedCases(
         shown.stream().map(Numbered::row).toList(),
-        more ? shown.get(most - 1).number() : newest.upTo(),
+        more ? shown.get(maximum - 1).number() : newest.upTo(),
         more,
         newest.began());
   }

@@ -79,7 +79,7 @@ public record SqlCaseMigrationRepository(Sql sql) implements CaseMigrationReposi
 
   @Override
   public List<MigrationCaseRow> cases(
-      PartnershipId partnership, String move, State state, int most) {
+      PartnershipId partnership, String move, State state, int maximum) {
     return sql.query(
         "select m.case_id, c.reference, m.state, m.why from move_case m join review_case c"
             + " on c.partnership = m.partnership and c.id = m.case_id where m.partnership = ?"
@@ -87,7 +87,7 @@ public record SqlCaseMigrationRepository(Sql sql) implements CaseMigrationReposi
         row ->
             new MigrationCaseRow(
                 row.getString(1), row.getString(2), state(row.getString(3)), row.getString(4)),
-        List.of(partnership.value(), code(state), move, most));
+        List.of(partnership.value(), code(state), move, maximum));
   }
 
   @Override

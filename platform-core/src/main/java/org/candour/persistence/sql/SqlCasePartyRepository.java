@@ -196,10 +196,10 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
 
   @Override
   public List<AccessRequestRow> pendingAccessRequests(
-      PartnershipId partnership, AccessScope scope, int most) {
+      PartnershipId partnership, AccessScope scope, int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String open = new CaseAccessSql(partnership, scope).and("w.case_id", values);
-    values.add(most);
+    values.add(maximum);
     return sql.query(
         "select c.reference, w.person, w.asked_at from case_request w join review_case c"
             + " on c.partnership = w.partnership and c.id = w.case_id where w.partnership = ?"
@@ -214,12 +214,12 @@ public record SqlCasePartyRepository(Sql sql) implements CasePartyRepository {
   }
 
   @Override
-  public List<String> casesWithoutParties(PartnershipId partnership, int most) {
+  public List<String> casesWithoutParties(PartnershipId partnership, int maximum) {
     return sql.query(
         "select c.id from review_case c where c.partnership = ? and not exists (select 1 from"
             + " case_party q where q.partnership = c.partnership and q.case_id = c.id"
             + " and q.party = ?) order by c.id limit ?",
         row -> row.getString(1),
-        List.of(partnership.value(), CaseAccessProjection.READS, most));
+        List.of(partnership.value(), CaseAccessProjection.READS, maximum));
   }
 }

@@ -104,31 +104,31 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
   }
 
   @Override
-  public List<CaseRow> openAfter(PartnershipId partnership, String id, int most) {
+  public List<CaseRow> openAfter(PartnershipId partnership, String id, int maximum) {
     return sql.query(
         "select * from review_case where partnership = ? and status = 'open' and id > ?"
             + " order by id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), id, most));
+        List.of(partnership.value(), id, maximum));
   }
 
   @Override
   public List<CaseRow> withOutdatedCalendar(
-      PartnershipId partnership, String calendar, String id, int most) {
+      PartnershipId partnership, String calendar, String id, int maximum) {
     // "less than or greater than" can use the index; "not equal" cannot
     return sql.query(
         "select * from review_case where partnership = ? and status = 'open'"
             + " and (reckoned_by < ? or reckoned_by > ?) and id > ? order by id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), calendar, calendar, id, most));
+        List.of(partnership.value(), calendar, calendar, id, maximum));
   }
 
   @Override
-  public List<CaseRow> withoutProjectedSubject(PartnershipId partnership, int most) {
+  public List<CaseRow> withoutProjectedSubject(PartnershipId partnership, int maximum) {
     return sql.query(
         "select * from review_case where partnership = ? and about is null order by id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), most));
+        List.of(partnership.value(), maximum));
   }
 
   @Override
@@ -332,14 +332,14 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public long countUpTo(
-      PartnershipId partnership, AccessScope scope, CaseFilter filter, long most) {
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, long maximum) {
     if (!isValidFilter(filter)) {
       return 0;
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String fromWhere =
         where(filter, values) + new CaseAccessSql(partnership, scope).and("c.id", values);
-    values.add(most);
+    values.add(maximum);
     return sql.query(
             "select count(*) from (select 1" + fromWhere + " limit ?) m",
             row -> row.getLong(1),
@@ -349,7 +349,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
 
   @Override
   public List<CaseRow> older(
-      PartnershipId partnership, AccessScope scope, CaseFilter filter, String id, int most) {
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, String id, int maximum) {
     if (!isValidFilter(filter)) {
       return List.of();
     }
@@ -359,7 +359,7 @@ public record SqlCaseRepository(Sql sql, SqlJournalRepository journals) implemen
     if (!id.isEmpty()) {
       values.add(id);
     }
-    values.add(most);
+    values.add(maximum);
     return sql.query(
         "select c.*"
             + fromWhere

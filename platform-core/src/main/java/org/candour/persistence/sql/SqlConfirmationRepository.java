@@ -26,7 +26,7 @@ public record SqlConfirmationRepository(Sql sql) implements ConfirmationReposito
                         partnership.value(),
                         caseId,
                         row.person().value(),
-                        row.place(),
+                        row.sequence(),
                         SqlTimestamps.forComparison(row.at()),
                         row.waits()))
             .toList(),
@@ -35,12 +35,12 @@ public record SqlConfirmationRepository(Sql sql) implements ConfirmationReposito
 
   @Override
   public List<UnconfirmedAttendanceRow> of(
-      PartnershipId partnership, PersonId person, boolean confirms, Instant since, int most) {
+      PartnershipId partnership, PersonId person, boolean confirms, Instant since, int maximum) {
     return sql.query(
         "select case_id, place, max(recorded_at) as at_moment, max(waits) as it_waits from"
             + " to_confirm where partnership = ? and (person = ? or (? and waits)) and recorded_at"
             + " >= ? group by case_id, place order by at_moment desc, case_id, place desc limit "
-            + most,
+            + maximum,
         row ->
             new UnconfirmedAttendanceRow(
                 row.getString("case_id"),

@@ -22,7 +22,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
         "insert into disclosure_task (partnership, subject, place, case_id, body, person) values (?, ?, ?, ?, ?, ?)",
         partnership.value(),
         task.subject(),
-        task.place(),
+        task.sequence(),
         task.caseId(),
         task.body(),
         task.person());
@@ -34,7 +34,7 @@ public record SqlDisclosureRepository(Sql sql) implements DisclosureRepository {
         "delete from disclosure_task where partnership = ? and subject = ? and place = ? and case_id = ?",
         partnership.value(),
         task.subject(),
-        task.place(),
+        task.sequence(),
         task.caseId());
   }
 

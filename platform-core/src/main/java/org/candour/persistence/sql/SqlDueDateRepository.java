@@ -108,8 +108,9 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
   }
 
   @Override
-  public long countUpTo(PartnershipId partnership, AccessScope scope, DueFilter filter, long most) {
-    return new DueQuery(partnership, scope, filter).countUpTo(sql, most);
+  public long countUpTo(
+      PartnershipId partnership, AccessScope scope, DueFilter filter, long maximum) {
+    return new DueQuery(partnership, scope, filter).countUpTo(sql, maximum);
   }
 
   @Override
@@ -120,8 +121,8 @@ public record SqlDueDateRepository(Sql sql) implements DueDateRepository {
 
   @Override
   public List<DueItem> next(
-      PartnershipId partnership, AccessScope scope, DueFilter filter, long before, int most) {
-    return new DueQuery(partnership, scope, filter).rows(sql, before, most);
+      PartnershipId partnership, AccessScope scope, DueFilter filter, long before, int maximum) {
+    return new DueQuery(partnership, scope, filter).rows(sql, before, maximum);
   }
 
   @Override

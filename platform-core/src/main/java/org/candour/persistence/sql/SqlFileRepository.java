@@ -68,13 +68,13 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   }
 
   @Override
-  public boolean attach(PartnershipId partnership, String id, String subject, long place) {
+  public boolean attach(PartnershipId partnership, String id, String subject, long sequence) {
     return sql.update(
             "insert into file_entry (partnership, subject, place, file)"
                 + " select partnership, ?, ?, id from attached_file"
                 + " where partnership = ? and id = ? and sealed_key is not null",
             subject,
-            place,
+            sequence,
             partnership.value(),
             id)
         > 0;
@@ -139,22 +139,22 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   }
 
   @Override
-  public List<FileRow> unscanned(PartnershipId partnership, int most) {
+  public List<FileRow> unscanned(PartnershipId partnership, int maximum) {
     return sql.query(
         ROWS
             + " and f.scan = ? and e.place is not null and f.sealed_key is not null"
             + " order by f.id limit ?",
         SqlFileRepository::row,
-        List.of(partnership.value(), Scan.WAITS.name(), most));
+        List.of(partnership.value(), Scan.WAITS.name(), maximum));
   }
 
   @Override
-  public boolean erase(PartnershipId partnership, String subject, long place) {
+  public boolean erase(PartnershipId partnership, String subject, long sequence) {
     List<String> files =
         sql.query(
             "select file from file_entry where partnership = ? and subject = ? and place = ?",
             row -> row.getString(1),
-            List.of(partnership.value(), subject, place));
+            List.of(partnership.value(), subject, sequence));
     for (String file : files) {
       sql.update(
           "delete from file_piece where partnership = ? and file = ?", partnership.value(), file);
@@ -169,7 +169,7 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   }
 
   @Override
-  public List<FileRow> removable(PartnershipId partnership, Instant before, int most) {
+  public List<FileRow> removable(PartnershipId partnership, Instant before, int maximum) {
     return sql.query(
         ROWS
             + " and ((e.place is null and f.begun_at < ? and not exists (select 1 from pack_copy c"
@@ -179,7 +179,7 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
             + " or (e.place is null and f.sealed_key is null and f.pieces > 0)"
             + " or (e.place is not null and f.sealed_key is null)) order by f.id limit ?",
         SqlFileRepository::row,
-        List.of(partnership.value(), SqlTimestamps.forComparison(before), most));
+        List.of(partnership.value(), SqlTimestamps.forComparison(before), maximum));
   }
 
   @Override
@@ -195,8 +195,8 @@ public record SqlFileRepository(Sql sql) implements FileRepository {
   }
 
   private static FileRow row(ResultSet row) throws SQLException {
-    long place = row.getLong("place");
-    Optional<Long> entry = row.wasNull() ? Optional.empty() : Optional.of(place);
+    long sequence = row.getLong("place");
+    Optional<Long> entry = row.wasNull() ? Optional.empty() : Optional.of(sequence);
     return new FileRow(
         row.getString("id"),
         entry,

@@ -16,13 +16,13 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
           + " where f.partnership = ? and f.sealed_key is not null and f.scan in ('NONE', 'CLEAN')";
 
   @Override
-  public List<Attached> unread(PartnershipId partnership, int most) {
+  public List<Attached> unread(PartnershipId partnership, int maximum) {
     return sql.query(
         "select f.id, e.subject, e.place"
             + ATTACHED
             + " and t.file is null order by f.id desc limit ?",
         row -> new Attached(row.getString(1), row.getString(2), row.getLong(3)),
-        List.of(partnership.value(), most));
+        List.of(partnership.value(), maximum));
   }
 
   @Override
@@ -38,14 +38,14 @@ public record SqlFileTextRepository(Sql sql) implements FileTextRepository {
   }
 
   @Override
-  public List<EncryptedText> after(PartnershipId partnership, Form form, String file, int most) {
+  public List<EncryptedText> after(PartnershipId partnership, Form form, String file, int maximum) {
     return sql.query(
         "select f.id, e.subject, f.sealed_key, "
             + (form == Form.WORDS ? "t.words" : "t.content")
             + ATTACHED
             + " and t.file > ? order by t.file limit ?",
         SqlFileTextRepository::text,
-        List.of(partnership.value(), file, most));
+        List.of(partnership.value(), file, maximum));
   }
 
   @Override

@@ -56,19 +56,20 @@ public final class SqlJournalRepository implements JournalRepository {
   }
 
   @Override
-  public List<StoredEntry> after(PartnershipId partnership, String subject, long place) {
+  public List<StoredEntry> after(PartnershipId partnership, String subject, long sequence) {
     return sql.query(
         ENTRIES + "s.id = ? and e.place > ? order by e.place",
         SqlJournalRepository::entry,
-        List.of(partnership.value(), subject, place));
+        List.of(partnership.value(), subject, sequence));
   }
 
   @Override
-  public List<StoredEntry> newest(PartnershipId partnership, String subject, int most, long newer) {
+  public List<StoredEntry> newest(
+      PartnershipId partnership, String subject, int maximum, long newer) {
     return sql.query(
         ENTRIES + "s.id = ? order by e.place desc limit ? offset ?",
         SqlJournalRepository::entry,
-        List.of(partnership.value(), subject, most, newer));
+        List.of(partnership.value(), subject, maximum, newer));
   }
 
   @Override
@@ -152,7 +153,7 @@ public final class SqlJournalRepository implements JournalRepository {
   public void append(
       PartnershipId partnership, List<StoredEntry> entries, List<StoredValue> values) {
     StoredEntry first = entries.get(0);
-    if (first.place() == 1) {
+    if (first.sequence() == 1) {
       begin(partnership, first.subject(), first.subjectKind());
     }
     sql.insert(
@@ -170,7 +171,7 @@ public final class SqlJournalRepository implements JournalRepository {
     return Arrays.asList(
         partnership.value(),
         entry.subject(),
-        entry.place(),
+        entry.sequence(),
         entry.kind(),
         entry.format(),
         SqlTimestamps.forStorage(entry.happenedFrom()),
@@ -188,7 +189,7 @@ public final class SqlJournalRepository implements JournalRepository {
     return Arrays.asList(
         partnership.value(),
         value.subject(),
-        value.place(),
+        value.sequence(),
         value.id(),
         value.salt().map(ByteString::array).orElse(null),
         value.content().map(ByteString::array).orElse(null),

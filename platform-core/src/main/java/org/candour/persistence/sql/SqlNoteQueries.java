@@ -17,10 +17,10 @@ import org.candour.proof.ByteString;
 /** The statements on private notes that involve other tables: case access and appointments. */
 public record SqlNoteQueries(Sql sql) {
 
-  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int most) {
+  public List<OwnTaskItem> tasks(PartnershipId partnership, AccessScope scope, int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value(), scope.person().value()));
     String open = new CaseAccessSql(partnership, scope).and("n.subject", values);
-    values.add(most);
+    values.add(maximum);
     return sql.query(
         "select n.*, c.reference from own_note n join review_case c"
             + " on c.partnership = n.partnership and c.id = n.subject"

@@ -209,23 +209,23 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   }
 
   @Override
-  public List<OutboxRow> notSent(PartnershipId partnership, int most) {
-    return notSent(partnership, EMAILS_ONLY, most);
+  public List<OutboxRow> notSent(PartnershipId partnership, int maximum) {
+    return notSent(partnership, EMAILS_ONLY, maximum);
   }
 
   @Override
-  public List<OutboxRow> undeliveredWebhooks(PartnershipId partnership, int most) {
-    return notSent(partnership, WEBHOOKS_ONLY, most);
+  public List<OutboxRow> undeliveredWebhooks(PartnershipId partnership, int maximum) {
+    return notSent(partnership, WEBHOOKS_ONLY, maximum);
   }
 
-  private List<OutboxRow> notSent(PartnershipId partnership, String channelCondition, int most) {
+  private List<OutboxRow> notSent(PartnershipId partnership, String channelCondition, int maximum) {
     return sql.query(
         "select * from outbox where partnership = ? and state in ('waiting', 'failed')"
             + " and why <> ''"
             + channelCondition
             + " order by put_at desc, id limit ?",
         SqlOutboxRepository::row,
-        List.of(partnership.value(), most));
+        List.of(partnership.value(), maximum));
   }
 
   @Override
@@ -271,7 +271,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
   }
 
   @Override
-  public int purge(PartnershipId partnership, Instant before, String but, int most) {
+  public int purge(PartnershipId partnership, Instant before, String but, int maximum) {
     return sql.update(
         "delete from outbox where partnership = ? and put_at < ? and (state = 'dropped' or (state ="
             + " 'sent' and kind <> ?)) and not exists (select 1 from meeting m"
@@ -281,7 +281,7 @@ public record SqlOutboxRepository(Sql sql) implements OutboxRepository {
         SqlTimestamps.forComparison(before),
         but,
         SqlTimestamps.forComparison(before),
-        most);
+        maximum);
   }
 
   @Override

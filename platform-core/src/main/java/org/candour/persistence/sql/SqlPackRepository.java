@@ -90,13 +90,13 @@ public record SqlPackRepository(Sql sql) implements PackRepository {
   }
 
   @Override
-  public List<PackRow> waiting(PartnershipId partnership, int most) {
+  public List<PackRow> waiting(PartnershipId partnership, int maximum) {
     return sql.query(
         "select k.*, k.sent_at from pack k where k.partnership = ? and exists (select 1 from pack_copy c"
             + " where c.partnership = k.partnership and c.pack = k.id and c.state = ?)"
             + " order by k.made_at limit ?",
         SqlPackRepository::pack,
-        List.of(partnership.value(), State.WAITS.name(), most));
+        List.of(partnership.value(), State.WAITS.name(), maximum));
   }
 
   @Override

@@ -105,13 +105,13 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
   }
 
   @Override
-  public List<CaseRow> outdated(PartnershipId partnership, String afterId, int most) {
+  public List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum) {
     return sql.query(
         "select c.* from review_case c where c.partnership = ? and c.id > ? and c.kind <> ? and not c.matter"
             + " and (select 1 from review_progress r where r.partnership = c.partnership and r.subject = c.id"
             + " and r.case_tag = c.tag and r.case_calendar = c.reckoned_by limit 1) is null order by c.id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), afterId, JournalWriter.NO_REVIEW, most));
+        List.of(partnership.value(), afterId, JournalWriter.NO_REVIEW, maximum));
   }
 
   @Override
@@ -135,19 +135,19 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       PartnershipId partnership,
       AccessScope scope,
       List<ReviewProgressRow.Phase> phases,
-      int most) {
+      int maximum) {
     String order = "r.urgent_at, r.subject, r.review";
     List<Object> values = new ArrayList<>();
     StringJoiner rows = new StringJoiner(") union all (", "(", ")");
     phases.forEach(
-        phase -> rows.add(inPhase(partnership, scope, phase).first(order, most, values)));
+        phase -> rows.add(inPhase(partnership, scope, phase).first(order, maximum, values)));
     return withCases(rows.toString(), order, values);
   }
 
   @Override
   public long count(
-      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, long most) {
-    return countUpTo("review_progress", inPhase(partnership, scope, phase), most);
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, long maximum) {
+    return countUpTo("review_progress", inPhase(partnership, scope, phase), maximum);
   }
 
   private static Range inPhase(
@@ -204,17 +204,17 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public List<ReviewItem> concludedSince(
-      PartnershipId partnership, AccessScope scope, LocalDate day, int most) {
+      PartnershipId partnership, AccessScope scope, LocalDate day, int maximum) {
     return reviews(
         new Range(
             partnership, scope, "review_progress_concluded", "r.concluded_on >= ?", List.of(day)),
         "r.concluded_on desc",
-        most);
+        maximum);
   }
 
   @Override
   public long countOverdueReturns(
-      PartnershipId partnership, AccessScope scope, Instant now, long most) {
+      PartnershipId partnership, AccessScope scope, Instant now, long maximum) {
     return countUpTo(
         "open_task",
         new Range(
@@ -224,7 +224,7 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             "r.kind = ? and r.due_at <= ? and not r.target",
             List.of(
                 ProgressColumns.code(OpenTaskRow.Kind.RETURN), SqlTimestamps.forComparison(now))),
-        most);
+        maximum);
   }
 
   /** A range of one index, limited to the reviews that a person reads in full. */
@@ -234,15 +234,15 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       String index,
       String condition,
       List<?> parameters) {
-    String first(String order, int most, List<Object> values) {
+    String first(String order, int maximum, List<Object> values) {
       String from = from("review_progress", values);
-      values.add(most);
+      values.add(maximum);
       return "select r.*" + from + " order by " + order + " limit ?";
     }
 
-    String count(String table, long most, List<Object> values) {
+    String count(String table, long maximum, List<Object> values) {
       String from = from(table, values);
-      values.add(most);
+      values.add(maximum);
       return "select count(*) as total from (select 1" + from + " limit ?) m";
     }
 
@@ -268,9 +268,9 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
         + access.notExcluded("r.subject", values);
   }
 
-  private List<ReviewItem> reviews(Range range, String order, int most) {
+  private List<ReviewItem> reviews(Range range, String order, int maximum) {
     List<Object> values = new ArrayList<>();
-    return withCases(range.first(order, most, values), order, values);
+    return withCases(range.first(order, maximum, values), order, values);
   }
 
   private List<ReviewItem> withCases(String rows, String order, List<Object> values) {
@@ -280,9 +280,9 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
         values);
   }
 
-  private long countUpTo(String table, Range range, long most) {
+  private long countUpTo(String table, Range range, long maximum) {
     List<Object> values = new ArrayList<>();
-    return sql.query(range.count(table, most, values), row -> row.getLong(1), values).get(0);
+    return sql.query(range.count(table, maximum, values), row -> row.getLong(1), values).get(0);
   }
 
   @Override
@@ -307,11 +307,11 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
 
   @Override
   public List<OpenTaskItem> undatedTasks(
-      PartnershipId partnership, AccessScope scope, boolean own, int most) {
+      PartnershipId partnership, AccessScope scope, boolean own, int maximum) {
     String undated = "r.due_at is null" + (own ? " and r.kind <> 'meeting'" : "");
     if (own || !scope.everyCase()) {
       return ownTasks(
-          partnership, scope, undated, "r.subject", "r.subject, r.review, r.step", most);
+          partnership, scope, undated, "r.subject", "r.subject, r.review, r.step", maximum);
     }
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     String rows =
@@ -319,13 +319,13 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             + undated
             + new CaseAccessSql(partnership, scope).and("r.subject", values)
             + " order by r.subject limit ?";
-    values.add(most);
-    return tasks(rows, "r.subject, r.review, r.step", most, values);
+    values.add(maximum);
+    return tasks(rows, "r.subject, r.review, r.step", maximum, values);
   }
 
   @Override
   public List<OpenTaskItem> tasksAtStep(
-      PartnershipId partnership, AccessScope scope, String reviewType, String step, int most) {
+      PartnershipId partnership, AccessScope scope, String reviewType, String step, int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value(), step, reviewType));
     String rows =
         "select r.* from open_task r left join review_progress p"
@@ -333,19 +333,19 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             + " where r.partnership = ? and r.step = ? and coalesce(p.review_type, '') = ?"
             + new CaseAccessSql(partnership, scope).and("r.subject", values)
             + " order by r.subject limit ?";
-    values.add(most);
-    return tasks(rows, "r.subject, r.review, r.step", most, values);
+    values.add(maximum);
+    return tasks(rows, "r.subject, r.review, r.step", maximum, values);
   }
 
   @Override
-  public List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int most) {
+  public List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int maximum) {
     return ownTasks(
         partnership,
         scope,
         "r.kind = 'approval'",
         "r.due_at, r.subject",
         "r.due_at is null, r.due_at, r.subject",
-        most);
+        maximum);
   }
 
   /**
@@ -361,10 +361,10 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       String condition,
       String indexOrder,
       String order,
-      int most) {
+      int maximum) {
     if (scope.responsibleParty().size() > 1) {
-      List<OpenTaskItem> any = anyOwnTasks(partnership, scope, condition, order, most);
-      if (any.size() < most) {
+      List<OpenTaskItem> any = anyOwnTasks(partnership, scope, condition, order, maximum);
+      if (any.size() < maximum) {
         return any;
       }
     }
@@ -380,16 +380,16 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
               + " order by "
               + indexOrder
               + " limit ?)");
-      values.add(most);
+      values.add(maximum);
     }
     return parts.isEmpty()
         ? List.of()
-        : tasks(String.join(" union all ", parts), order, most, values);
+        : tasks(String.join(" union all ", parts), order, maximum, values);
   }
 
-  /** Reads up to {@code most} of the tasks, not necessarily the first, and sorts them. */
+  /** Reads up to {@code maximum} of the tasks, not necessarily the first, and sorts them. */
   private List<OpenTaskItem> anyOwnTasks(
-      PartnershipId partnership, AccessScope scope, String condition, String order, int most) {
+      PartnershipId partnership, AccessScope scope, String condition, String order, int maximum) {
     List<Object> values = new ArrayList<>(List.of(partnership.value()));
     values.addAll(new TreeSet<>(scope.responsibleParty()));
     String rows =
@@ -399,12 +399,12 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
             + condition
             + new CaseAccessSql(partnership, scope).and("r.subject", values)
             + " limit ?";
-    values.add(most);
-    return tasks(rows, order, most, values);
+    values.add(maximum);
+    return tasks(rows, order, maximum, values);
   }
 
-  private List<OpenTaskItem> tasks(String rows, String order, int most, List<Object> values) {
-    values.add(most);
+  private List<OpenTaskItem> tasks(String rows, String order, int maximum, List<Object> values) {
+    values.add(maximum);
     return sql.query(
         "select r.*, c.reference, c.about from ("
             + rows
@@ -424,13 +424,13 @@ public record SqlProgressRepository(Sql sql) implements ProgressRepository {
       CaseFilter cases,
       ReviewFilter reviews,
       long skip,
-      int most) {
+      int maximum) {
     if (!isValid(cases, reviews)) {
       return List.of();
     }
     List<Object> values = new ArrayList<>();
     String from = matchingCases(partnership, scope, cases, reviews, values);
-    values.add(most);
+    values.add(maximum);
     values.add(skip);
     return sql.query(
         "select c.*" + from + " order by c.id desc limit ? offset ?",

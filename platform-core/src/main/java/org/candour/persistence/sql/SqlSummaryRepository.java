@@ -91,13 +91,13 @@ public record SqlSummaryRepository(Sql sql) implements SummaryRepository {
   }
 
   @Override
-  public List<CaseRow> outdated(PartnershipId partnership, String afterId, int most) {
+  public List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum) {
     return sql.query(
         "select c.* from review_case c left join case_summary s on "
             + VALID
             + " where c.partnership = ? and c.id > ? and s.subject is null order by c.id limit ?",
         SqlCaseRepository::row,
-        List.of(partnership.value(), afterId, most));
+        List.of(partnership.value(), afterId, maximum));
   }
 
   @Override

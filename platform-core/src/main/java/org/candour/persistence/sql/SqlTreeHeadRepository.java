@@ -58,12 +58,12 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
   }
 
   @Override
-  public List<SignedTreeHead> after(PartnershipId partnership, long counter, int most) {
+  public List<SignedTreeHead> after(PartnershipId partnership, long counter, int maximum) {
     return sql.query(
         "select text, signature from signed_head where partnership = ? and counter > ?"
             + " order by counter limit ?",
         SqlTreeHeadRepository::head,
-        List.of(partnership.value(), counter, most));
+        List.of(partnership.value(), counter, maximum));
   }
 
   private static SignedTreeHead head(ResultSet row) throws SQLException {
@@ -119,7 +119,7 @@ public record SqlTreeHeadRepository(Sql sql) implements TreeHeadRepository {
                         head.counter(),
                         leaf.kind().code(),
                         leaf.id(),
-                        leaf.place(),
+                        leaf.sequence(),
                         leaf.hash().array(),
                         leaf.entries().array()))
             .toList(),

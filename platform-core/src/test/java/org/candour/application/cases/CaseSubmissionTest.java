@@ -49,7 +49,7 @@ class CaseSubmissionTest {
     return asked
         .casework()
         .cases()
-        .submit(RequestedReturnsFixture.who(asked.db(), "ann"), asked.reference(), submission);
+        .submit(RequestedReturnsFixture.user(asked.db(), "ann"), asked.reference(), submission);
   }
 
   private static List<AccessLogRow> accessLog(RequestedReturnsFixture asked) {
@@ -87,7 +87,7 @@ class CaseSubmissionTest {
     assertThat(accessLog(asked)).isEmpty();
     assertThat(PanelFixture.done(submit(asked, FACT, CommandOptions.now(), true)).view())
         .isPresent();
-    assertThat(accessLog(asked)).extracting(AccessLogRow::what).containsExactly(ReadKind.CASE);
+    assertThat(accessLog(asked)).extracting(AccessLogRow::kind).containsExactly(ReadKind.CASE);
   }
 
   @Test
@@ -140,7 +140,7 @@ class CaseSubmissionTest {
             .casework()
             .access()
             .execute(
-                RequestedReturnsFixture.who(db, "ann"),
+                RequestedReturnsFixture.user(db, "ann"),
                 asked.reference(),
                 new AccessCommand.DeclareConflict(new PersonId("ben"), "A neighbour."),
                 CommandOptions.now()));
@@ -155,8 +155,8 @@ class CaseSubmissionTest {
 
     for (TenantUser user :
         List.of(
-            RequestedReturnsFixture.who(db, "ben"),
-            RequestedReturnsFixture.who(db, "stranger"),
+            RequestedReturnsFixture.user(db, "ben"),
+            RequestedReturnsFixture.user(db, "stranger"),
             new TenantUser(new PartnershipId("nowhere"), new PersonId("ann")))) {
       assertThat(cases.submit(user, asked.reference(), unread))
           .isInstanceOf(Outcome.NotFound.class);

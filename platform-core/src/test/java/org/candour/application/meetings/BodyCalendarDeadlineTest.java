@@ -101,8 +101,8 @@ class BodyCalendarDeadlineTest {
       return new Casework(db.store(), cache, () -> TestStore.NOW);
     }
 
-    TenantUser who() {
-      return new PanelFixture(db, TestStore.NOW).who("manager");
+    TenantUser user() {
+      return new PanelFixture(db, TestStore.NOW).user("manager");
     }
 
     String refer() {
@@ -112,13 +112,13 @@ class BodyCalendarDeadlineTest {
               "council",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
-      return done(casework().cases().refer(who(), referral, CommandOptions.now())).reference();
+      return done(casework().cases().refer(user(), referral, CommandOptions.now())).reference();
     }
 
     Optional<LocalDate> due(String reference) {
       return casework()
           .cases()
-          .view(who(), reference)
+          .view(user(), reference)
           .orElseThrow()
           .assessment()
           .review("review-1")
@@ -154,7 +154,7 @@ class BodyCalendarDeadlineTest {
         done(office
                 .casework()
                 .meetings()
-                .call(office.who(), "board", THURSDAY, MeetingMode.IN_ROOM, CommandOptions.now()))
+                .call(office.user(), "board", THURSDAY, MeetingMode.IN_ROOM, CommandOptions.now()))
             .status()
             .meeting();
     assertEquals(Optional.of(LocalDate.of(2026, 1, 22)), office.due(reference));
@@ -165,7 +165,7 @@ class BodyCalendarDeadlineTest {
             .casework()
             .meetings()
             .execute(
-                office.who(),
+                office.user(),
                 "board",
                 meeting,
                 new ScheduleCommand.MoveMeeting(WEEK_AFTER),

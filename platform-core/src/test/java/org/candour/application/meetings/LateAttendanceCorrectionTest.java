@@ -73,7 +73,7 @@ class LateAttendanceCorrectionTest {
     assertEquals(
         List.of(
             "Only the business unit can change the attendance once a decision has been recorded."),
-        ((Outcome.Refused<MeetingView>) refused).reasons().stream().map(r -> r.says()).toList());
+        ((Outcome.Refused<MeetingView>) refused).reasons().stream().map(r -> r.message()).toList());
     assertEquals(List.of(), decided.corrections());
     assertEquals(List.of(), decided.attentionItems());
     assertInstanceOf(Outcome.Done.class, decided.by("inspector", decided.report(45)));

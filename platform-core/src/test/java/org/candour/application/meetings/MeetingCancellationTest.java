@@ -35,14 +35,14 @@ class MeetingCancellationTest {
             .casework()
             .meetings()
             .call(
-                panel.who("manager"),
+                panel.user("manager"),
                 new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
                 new AgendaCommand.ListItem(reference, "review-1", "what-next"),
                 CommandOptions.now()));
   }
 
   private static CaseView view(PanelFixture panel, String reference) {
-    return panel.casework().cases().view(panel.who("manager"), reference).orElseThrow();
+    return panel.casework().cases().view(panel.user("manager"), reference).orElseThrow();
   }
 
   private static Optional<EventTime> planned(PanelFixture panel, String reference) {
@@ -66,9 +66,9 @@ class MeetingCancellationTest {
 
     assertEquals(Optional.empty(), planned(panel, reference));
     assertEquals(List.of(), view(panel, reference).meetings());
-    assertEquals(List.of(), panel.casework().lists().meetings(panel.who("manager")));
+    assertEquals(List.of(), panel.casework().lists().meetings(panel.user("manager")));
     MeetingView off =
-        panel.casework().meetings().view(panel.who("manager"), "panel", meeting).orElseThrow();
+        panel.casework().meetings().view(panel.user("manager"), "panel", meeting).orElseThrow();
     assertTrue(off.status().cancelled());
     assertFalse(off.mayChange());
   }

@@ -58,14 +58,14 @@ class MeetingReschedulingTest {
       return panel
           .casework()
           .meetings()
-          .execute(panel.who(person), "panel", meeting, command, options);
+          .execute(panel.user(person), "panel", meeting, command, options);
     }
 
     Optional<EventTime> plannedFor() {
       return panel
           .casework()
           .cases()
-          .view(panel.who("manager"), reference)
+          .view(panel.user("manager"), reference)
           .orElseThrow()
           .assessment()
           .review("review-1")
@@ -80,7 +80,7 @@ class MeetingReschedulingTest {
   }
 
   private static List<ListRows.MeetingRow> meetings(PanelFixture panel) {
-    return panel.casework().lists().meetings(panel.who("manager"));
+    return panel.casework().lists().meetings(panel.user("manager"));
   }
 
   private static Outcome<MeetingView> call(PanelFixture panel, String reference, EventTime starts) {
@@ -88,7 +88,7 @@ class MeetingReschedulingTest {
         .casework()
         .meetings()
         .call(
-            panel.who("manager"),
+            panel.user("manager"),
             new NewMeetingCommand.CallMeeting("panel", starts, MeetingMode.IN_ROOM),
             new AgendaCommand.ListItem(reference, "review-1", "what-next"),
             CommandOptions.now());
@@ -132,7 +132,8 @@ class MeetingReschedulingTest {
 
     List<Reason> reasons = ((Outcome.Refused<MeetingView>) asked).reasons();
     assertTrue(
-        reasons.get(0).says().startsWith("Case " + planned.reference() + ": "), reasons::toString);
+        reasons.get(0).message().startsWith("Case " + planned.reference() + ": "),
+        reasons::toString);
     assertEquals(Optional.of(SET), planned.plannedFor());
     assertEquals(List.of(SET), planned.listed());
 
@@ -164,14 +165,14 @@ class MeetingReschedulingTest {
         panel
             .casework()
             .meetings()
-            .dateWarnings(panel.who("manager"), "panel", planned.meeting(), saturday));
+            .dateWarnings(panel.user("manager"), "panel", planned.meeting(), saturday));
     assertEquals(
         Map.of(saturday, List.of("24 January 2026 is not a working day: Saturday.")),
         panel
             .casework()
             .meetings()
             .dateWarnings(
-                panel.who("manager"),
+                panel.user("manager"),
                 new AgendaCommand.ListItem(planned.reference(), "review-1", "what-next"),
                 Set.of(saturday, LATER.day())));
   }

@@ -122,7 +122,7 @@ class AccountChangeTest {
   private Optional<PersonId> actsAs(Casework node, PersonId account) {
     return node.partnerships()
         .resolveCaller(node.partnerships().signedIn(db.here(), account))
-        .map(Caller::who)
+        .map(Caller::user)
         .map(TenantUser::person);
   }
 
@@ -160,7 +160,7 @@ class AccountChangeTest {
   private static String refused(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
     return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   @Test
@@ -238,7 +238,7 @@ class AccountChangeTest {
     assertThat(done(accept(NEW, "other@example.org", link(BEN, ADDRESS))).status())
         .isEqualTo(LinkStatus.WAITING);
     assertThat(actsAs(NEW)).isEmpty();
-    long request = roster().pendingAccounts().get(0).place();
+    long request = roster().pendingAccounts().get(0).sequence();
     assertThat(refused(as(BEN, new InvitationCommand.ConfirmAccount(request))))
         .contains("Only the business unit");
     assertThat(refused(recovery().confirm(db.here(), request))).contains("Only the business unit");
@@ -309,7 +309,7 @@ class AccountChangeTest {
     assertThat(records.entries()).containsOnlyKeys(ANN, BEN);
 
     assertThat(records.entries().get(BEN))
-        .extracting(entry -> entry.what().getClass().getSimpleName())
+        .extracting(entry -> entry.event().getClass().getSimpleName())
         .containsExactly("PersonNamed", "Appointed", "PersonNamed", "AccountConfirmationRequested");
   }
 
@@ -344,7 +344,7 @@ class AccountChangeTest {
     RecoveryService.Waiting waiting = done(recovery().status(db.here())).waiting().get(0);
     assertThat(waiting.invitedAddress()).isEqualTo("ann@new.example");
     assertThat(waiting.invitedName()).startsWith("Ann");
-    done(recovery().confirm(db.here(), waiting.request().place()));
+    done(recovery().confirm(db.here(), waiting.request().sequence()));
 
     assertThat(actsAs(NEW)).contains(ANN);
     assertThat(actsAs(ANN)).isEmpty();

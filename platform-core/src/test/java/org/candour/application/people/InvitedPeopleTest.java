@@ -101,8 +101,8 @@ class InvitedPeopleTest {
     }
 
     /** Invites Ben by email and returns the secret from his link. */
-    Secret invited(Holding what) {
-      done(does(invite("ben@example.org", what, false)));
+    Secret invited(Holding holding) {
+      done(does(invite("ben@example.org", holding, false)));
       return link(mails().get(0));
     }
 
@@ -121,7 +121,7 @@ class InvitedPeopleTest {
     long requests(PersonId account, String address, Secret link) {
       assertThat(done(acceptInvitation(account, verified(address), link)).status())
           .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
-      return view().roster().accountRequest(waiting(), account).orElseThrow().place();
+      return view().roster().accountRequest(waiting(), account).orElseThrow().sequence();
     }
 
     InvitationAcceptance.LinkStatus linkStatus(PersonId account, Secret link) {
@@ -160,16 +160,16 @@ class InvitedPeopleTest {
   }
 
   private static InvitationCommand.InvitePerson invite(
-      String address, Holding what, boolean handOver) {
+      String address, Holding holding, boolean handOver) {
     return new InvitationCommand.InvitePerson(
         "Ben Field",
         address,
         Optional.of("01632 960 001"),
         "council",
-        what,
+        holding,
         TODAY.minusDays(3),
         Optional.empty(),
-        what.equals(NominatedGroupFixture.LAY)
+        holding.equals(NominatedGroupFixture.LAY)
             ? Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false))
             : Map.of(),
         handOver);
@@ -194,28 +194,28 @@ class InvitedPeopleTest {
 
   private static String refused(Outcome<?> outcome) {
     if (outcome instanceof Outcome.Refused<?> refused) {
-      return refused.reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+      return refused.reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
     }
     throw new AssertionError(outcome);
   }
 
   @Test
   void has_no_role_until_they_accept_and_then_has_all_their_appointments(TestStore db) {
-    Fixture place = begun(db);
-    Secret link = place.invited(NominatedGroupFixture.LAY);
-    PersonId waiting = place.waiting();
+    Fixture fixture = begun(db);
+    Secret link = fixture.invited(NominatedGroupFixture.LAY);
+    PersonId waiting = fixture.waiting();
     done(
-        place.does(
+        fixture.does(
             new AppointmentCommand.Appoint(
                 waiting, "council", WORKS, TODAY, Optional.empty(), Map.of())));
-    assertEquals("Ben Field", place.view().names().get(waiting.value()));
-    assertEquals(Optional.empty(), place.caller(waiting));
+    assertEquals("Ben Field", fixture.view().names().get(waiting.value()));
+    assertEquals(Optional.empty(), fixture.caller(waiting));
     assertEquals(1, db.get(tx -> tx.appointments().all(db.here())).size(), "Ann's alone");
     assertTrue(
-        place.view().vacancies().stream().anyMatch(vacancy -> vacancy.seat().equals("lay")),
+        fixture.view().vacancies().stream().anyMatch(vacancy -> vacancy.seat().equals("lay")),
         "vacant");
 
-    Fixture later = place.after(Duration.ofDays(2));
+    Fixture later = fixture.after(Duration.ofDays(2));
     assertEquals(InvitationAcceptance.LinkStatus.OPEN, later.linkStatus(link));
     done(later.acceptInvitation(BEN, link));
     Caller ben = later.caller(BEN).orElseThrow();
@@ -236,14 +236,14 @@ class InvitedPeopleTest {
 
   @Test
   void is_greeted_by_name_and_told_who_invited_them(TestStore db) {
-    Fixture place = begun(db);
-    done(place.does(invite(" Ben Field <ben@example.org>", WORKS, false)));
-    RenderedMail mail = place.mails().get(0);
+    Fixture fixture = begun(db);
+    done(fixture.does(invite(" Ben Field <ben@example.org>", WORKS, false)));
+    RenderedMail mail = fixture.mails().get(0);
     assertEquals("ben@example.org", mail.address());
     assertEquals("Set up your account with " + mail.from(), mail.subject());
     assertThat(mail.name()).isEqualTo("Ben Field");
     assertThat(mail.sender().name()).startsWith("Ann");
-    assertEquals(List.of(), place.mails(), "once");
+    assertEquals(List.of(), fixture.mails(), "once");
   }
 
   @Nested
@@ -251,56 +251,57 @@ class InvitedPeopleTest {
   class ByALink {
     @Test
     void was_used_cannot_be_reused_and_the_business_unit_sees_who_tried(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
-      done(place.acceptInvitation(BEN, link));
-      assertEquals(InvitationAcceptance.LinkStatus.USED, place.linkStatus(link));
-      refused(place.acceptInvitation(EVE, link));
-      assertEquals(Optional.empty(), place.caller(EVE));
-      assertEquals(Map.of(BEN, NOW), place.view().tried());
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
+      done(fixture.acceptInvitation(BEN, link));
+      assertEquals(InvitationAcceptance.LinkStatus.USED, fixture.linkStatus(link));
+      refused(fixture.acceptInvitation(EVE, link));
+      assertEquals(Optional.empty(), fixture.caller(EVE));
+      assertEquals(Map.of(BEN, NOW), fixture.view().tried());
       RefusedCommandView seen =
-          place.casework().auditTrail().refusals(place.ann(), 1).orElseThrow().rows().get(0);
+          fixture.casework().auditTrail().refusals(fixture.ann(), 1).orElseThrow().rows().get(0);
       assertEquals("Accept an invitation", seen.wanted());
     }
 
     @Test
     void was_replaced_expired_or_withdrawn_is_told_why(TestStore db) {
-      Fixture place = begun(db);
-      Secret first = place.invited(WORKS);
-      done(place.does(new InvitationCommand.InviteAgain(place.waiting(), false)));
-      Secret second = link(place.mails().get(0));
-      assertEquals(InvitationAcceptance.LinkStatus.REPLACED, place.linkStatus(first));
-      refused(place.acceptInvitation(BEN, first));
+      Fixture fixture = begun(db);
+      Secret first = fixture.invited(WORKS);
+      done(fixture.does(new InvitationCommand.InviteAgain(fixture.waiting(), false)));
+      Secret second = link(fixture.mails().get(0));
+      assertEquals(InvitationAcceptance.LinkStatus.REPLACED, fixture.linkStatus(first));
+      refused(fixture.acceptInvitation(BEN, first));
       assertEquals(
-          InvitationAcceptance.LinkStatus.OPEN, place.after(Duration.ofDays(7)).linkStatus(second));
-      Fixture late = place.after(Duration.ofDays(8));
+          InvitationAcceptance.LinkStatus.OPEN,
+          fixture.after(Duration.ofDays(7)).linkStatus(second));
+      Fixture late = fixture.after(Duration.ofDays(8));
       assertEquals(InvitationAcceptance.LinkStatus.ENDED, late.linkStatus(second));
       refused(late.acceptInvitation(BEN, second));
-      PersonId waiting = place.waiting();
-      done(place.does(new InvitationCommand.WithdrawInvitation(waiting)));
-      assertEquals(InvitationAcceptance.LinkStatus.WITHDRAWN, place.linkStatus(second));
-      refused(place.acceptInvitation(BEN, second));
-      refused(place.does(new InvitationCommand.InviteAgain(waiting, false)));
-      assertFalse(place.view().roster().people().contains(waiting));
-      assertEquals(Optional.empty(), place.caller(BEN));
+      PersonId waiting = fixture.waiting();
+      done(fixture.does(new InvitationCommand.WithdrawInvitation(waiting)));
+      assertEquals(InvitationAcceptance.LinkStatus.WITHDRAWN, fixture.linkStatus(second));
+      refused(fixture.acceptInvitation(BEN, second));
+      refused(fixture.does(new InvitationCommand.InviteAgain(waiting, false)));
+      assertFalse(fixture.view().roster().people().contains(waiting));
+      assertEquals(Optional.empty(), fixture.caller(BEN));
     }
 
     @Test
     void is_handed_over_where_no_mail_is_sent(TestStore db) {
-      Fixture place = begun(db);
-      PeopleView made = done(place.does(invite("ben@example.org", WORKS, true)));
-      assertEquals(List.of(), place.mails());
-      assertEquals(Optional.empty(), place.view().link(), "it is shown once");
-      done(place.acceptInvitation(BEN, made.link().orElseThrow().secret()));
-      assertTrue(place.caller(BEN).isPresent());
+      Fixture fixture = begun(db);
+      PeopleView made = done(fixture.does(invite("ben@example.org", WORKS, true)));
+      assertEquals(List.of(), fixture.mails());
+      assertEquals(Optional.empty(), fixture.view().link(), "it is shown once");
+      done(fixture.acceptInvitation(BEN, made.link().orElseThrow().secret()));
+      assertTrue(fixture.caller(BEN).isPresent());
     }
 
     @Test
     void is_for_another_person_is_refused_to_its_creator_and_existing_users(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
-      assertTrue(refused(place.acceptInvitation(ANN, link)).contains("You already have a role"));
-      assertEquals(InvitationAcceptance.LinkStatus.OPEN, place.linkStatus(link));
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
+      assertTrue(refused(fixture.acceptInvitation(ANN, link)).contains("You already have a role"));
+      assertEquals(InvitationAcceptance.LinkStatus.OPEN, fixture.linkStatus(link));
     }
   }
 
@@ -313,16 +314,16 @@ class InvitedPeopleTest {
 
     @Test
     void has_the_invited_address_in_other_capitals_gets_access_at_once(TestStore db) {
-      Fixture place = begun(db);
-      done(place.acceptInvitation(BEN, verified("Ben@EXAMPLE.org"), place.invited(WORKS)));
-      assertThat(place.caller(BEN)).isPresent();
-      assertThat(place.view().roster().accountRequests()).isEmpty();
+      Fixture fixture = begun(db);
+      done(fixture.acceptInvitation(BEN, verified("Ben@EXAMPLE.org"), fixture.invited(WORKS)));
+      assertThat(fixture.caller(BEN)).isPresent();
+      assertThat(fixture.view().roster().accountRequests()).isEmpty();
     }
 
     @Test
     void has_a_different_unverified_or_missing_address_gets_no_access(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
       List<AccountProfile> profiles =
           List.of(
               verified(OTHER),
@@ -332,22 +333,22 @@ class InvitedPeopleTest {
               AccountProfile.UNKNOWN);
       for (AccountProfile profile : profiles) {
         PersonId account = new PersonId("account-" + profiles.indexOf(profile));
-        assertThat(done(place.acceptInvitation(account, profile, link)).status())
+        assertThat(done(fixture.acceptInvitation(account, profile, link)).status())
             .isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
-        assertThat(place.caller(account)).isEmpty();
-        assertThat(place.casework().partnerships().of(account)).isEmpty();
-        assertThat(place.view().roster().knows(account)).isFalse();
+        assertThat(fixture.caller(account)).isEmpty();
+        assertThat(fixture.casework().partnerships().of(account)).isEmpty();
+        assertThat(fixture.view().roster().knows(account)).isFalse();
       }
-      assertThat(place.casework().people().accountsToConfirm(place.ann())).isEqualTo(4);
+      assertThat(fixture.casework().people().accountsToConfirm(fixture.ann())).isEqualTo(4);
     }
 
     @Test
     void is_confirmed_gets_the_role_even_after_the_link_has_expired(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(NominatedGroupFixture.LAY);
-      long request = place.requests(BEN, OTHER, link);
-      assertThat(place.requests(BEN, OTHER, link)).as("asking twice").isEqualTo(request);
-      Fixture later = place.after(Duration.ofDays(9));
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(NominatedGroupFixture.LAY);
+      long request = fixture.requests(BEN, OTHER, link);
+      assertThat(fixture.requests(BEN, OTHER, link)).as("asking twice").isEqualTo(request);
+      Fixture later = fixture.after(Duration.ofDays(9));
       assertThat(later.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WAITING);
       assertThat(refused(later.acceptInvitation(EVE, verified(STRANGER), link)))
           .contains("has expired");
@@ -358,7 +359,7 @@ class InvitedPeopleTest {
       PeopleHistory history = later.history();
       assertThat(history.chainHolds()).isTrue();
       assertThat(history.entries())
-          .filteredOn(entry -> entry.place() >= request)
+          .filteredOn(entry -> entry.sequence() >= request)
           .extracting(
               entry ->
                   entry.metadata().by().person() + ": " + history.entryFormatter().title(entry))
@@ -373,15 +374,15 @@ class InvitedPeopleTest {
 
     @Test
     void is_waiting_is_reported_to_the_business_unit_without_personal_text(TestStore db) {
-      Fixture place = begun(db);
+      Fixture fixture = begun(db);
       done(
-          place.does(
+          fixture.does(
               new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
-      Secret link = place.invited(WORKS);
-      place.requests(BEN, OTHER, link);
-      place.requests(EVE, STRANGER, link);
+      Secret link = fixture.invited(WORKS);
+      fixture.requests(BEN, OTHER, link);
+      fixture.requests(EVE, STRANGER, link);
 
-      List<RenderedMail> mails = place.after(Duration.ofHours(1)).mails();
+      List<RenderedMail> mails = fixture.after(Duration.ofHours(1)).mails();
 
       assertThat(mails).extracting(RenderedMail::address).containsExactly("ann@example.org");
       assertThat(mails.get(0).subject()).endsWith("Confirm or decline an account");
@@ -390,149 +391,152 @@ class InvitedPeopleTest {
 
     @Test
     void belongs_to_a_stranger_cannot_lock_out_the_invited_person(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
-      long stranger = place.requests(EVE, STRANGER, link);
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
+      long stranger = fixture.requests(EVE, STRANGER, link);
 
-      done(place.acceptInvitation(BEN, link));
+      done(fixture.acceptInvitation(BEN, link));
 
-      assertThat(place.caller(BEN)).isPresent();
-      assertThat(place.view().roster().pendingAccounts()).isEmpty();
-      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(stranger))))
+      assertThat(fixture.caller(BEN)).isPresent();
+      assertThat(fixture.view().roster().pendingAccounts()).isEmpty();
+      assertThat(refused(fixture.does(new InvitationCommand.ConfirmAccount(stranger))))
           .contains(NOT_WAITING);
-      assertThat(place.caller(EVE)).isEmpty();
+      assertThat(fixture.caller(EVE)).isEmpty();
     }
 
     @Test
     void is_declined_loses_the_link_and_the_invited_address_gets_a_new_one(TestStore db) {
-      Fixture place = begun(db);
-      Secret forwarded = place.invited(WORKS);
-      long stranger = place.requests(EVE, STRANGER, forwarded);
+      Fixture fixture = begun(db);
+      Secret forwarded = fixture.invited(WORKS);
+      long stranger = fixture.requests(EVE, STRANGER, forwarded);
 
-      done(place.does(new InvitationCommand.DeclineAccount(stranger, false)));
+      done(fixture.does(new InvitationCommand.DeclineAccount(stranger, false)));
 
-      assertThat(place.linkStatus(EVE, forwarded))
+      assertThat(fixture.linkStatus(EVE, forwarded))
           .isEqualTo(InvitationAcceptance.LinkStatus.DECLINED);
-      refused(place.acceptInvitation(EVE, verified(STRANGER), forwarded));
-      refused(place.acceptInvitation(new PersonId("another"), verified(STRANGER), forwarded));
-      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(stranger))))
+      refused(fixture.acceptInvitation(EVE, verified(STRANGER), forwarded));
+      refused(fixture.acceptInvitation(new PersonId("another"), verified(STRANGER), forwarded));
+      assertThat(refused(fixture.does(new InvitationCommand.ConfirmAccount(stranger))))
           .contains(NOT_WAITING);
-      RenderedMail mail = place.mails().get(0);
+      RenderedMail mail = fixture.mails().get(0);
       assertThat(mail.address()).isEqualTo("ben@example.org");
-      done(place.acceptInvitation(BEN, link(mail)));
-      assertThat(place.caller(BEN)).isPresent();
-      assertThat(place.caller(EVE)).isEmpty();
+      done(fixture.acceptInvitation(BEN, link(mail)));
+      assertThat(fixture.caller(BEN)).isPresent();
+      assertThat(fixture.caller(EVE)).isEmpty();
     }
 
     @Test
     void waits_beside_a_stranger_can_be_confirmed_after_the_stranger_is_declined(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
-      long invitee = place.requests(BEN, OTHER, link);
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
+      long invitee = fixture.requests(BEN, OTHER, link);
       done(
-          place.does(
-              new InvitationCommand.DeclineAccount(place.requests(EVE, STRANGER, link), false)));
+          fixture.does(
+              new InvitationCommand.DeclineAccount(fixture.requests(EVE, STRANGER, link), false)));
 
-      done(place.does(new InvitationCommand.ConfirmAccount(invitee)));
+      done(fixture.does(new InvitationCommand.ConfirmAccount(invitee)));
 
-      assertThat(place.caller(BEN)).isPresent();
-      assertThat(place.caller(EVE)).isEmpty();
+      assertThat(fixture.caller(BEN)).isPresent();
+      assertThat(fixture.caller(EVE)).isEmpty();
     }
 
     @Test
     void is_confirmed_at_the_same_time_as_another_shares_the_role_with_nobody(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
       List<CompletableFuture<Outcome<PeopleView>>> decisions =
-          List.of(place.requests(BEN, OTHER, link), place.requests(EVE, STRANGER, link)).stream()
+          List.of(fixture.requests(BEN, OTHER, link), fixture.requests(EVE, STRANGER, link))
+              .stream()
               .map(
                   request ->
                       CompletableFuture.supplyAsync(
-                          () -> place.does(new InvitationCommand.ConfirmAccount(request))))
+                          () -> fixture.does(new InvitationCommand.ConfirmAccount(request))))
               .toList();
 
       assertThat(decisions.stream().map(CompletableFuture::join))
           .filteredOn(Outcome.Done.class::isInstance)
           .hasSize(1);
       assertThat(List.of(BEN, EVE))
-          .filteredOn(account -> place.caller(account).isPresent())
+          .filteredOn(account -> fixture.caller(account).isPresent())
           .hasSize(1);
     }
 
     @Test
     void is_verified_for_the_address_later_need_not_wait_any_longer(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
-      done(place.acceptInvitation(BEN, AccountProfile.UNKNOWN, link));
-      done(place.acceptInvitation(BEN, link));
-      assertThat(place.caller(BEN)).isPresent();
-      assertThat(place.view().roster().pendingAccounts()).isEmpty();
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
+      done(fixture.acceptInvitation(BEN, AccountProfile.UNKNOWN, link));
+      done(fixture.acceptInvitation(BEN, link));
+      assertThat(fixture.caller(BEN)).isPresent();
+      assertThat(fixture.view().roster().pendingAccounts()).isEmpty();
     }
 
     @Test
     void waits_on_a_withdrawn_invitation_cannot_be_confirmed(TestStore db) {
-      Fixture place = begun(db);
-      Secret link = place.invited(WORKS);
-      long request = place.requests(BEN, OTHER, link);
-      done(place.does(new InvitationCommand.WithdrawInvitation(place.waiting())));
-      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(request))))
+      Fixture fixture = begun(db);
+      Secret link = fixture.invited(WORKS);
+      long request = fixture.requests(BEN, OTHER, link);
+      done(fixture.does(new InvitationCommand.WithdrawInvitation(fixture.waiting())));
+      assertThat(refused(fixture.does(new InvitationCommand.ConfirmAccount(request))))
           .contains(NOT_WAITING);
-      assertThat(refused(place.does(new InvitationCommand.DeclineAccount(1, false))))
+      assertThat(refused(fixture.does(new InvitationCommand.DeclineAccount(1, false))))
           .contains(NOT_WAITING);
-      assertThat(place.linkStatus(BEN, link)).isEqualTo(InvitationAcceptance.LinkStatus.WITHDRAWN);
+      assertThat(fixture.linkStatus(BEN, link))
+          .isEqualTo(InvitationAcceptance.LinkStatus.WITHDRAWN);
     }
 
     @Test
     void is_the_confirming_users_own_cannot_be_confirmed(TestStore db) {
-      Fixture place = begun(db);
+      Fixture fixture = begun(db);
       done(
-          place.does(
+          fixture.does(
               new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
-      Secret link = place.invited(WORKS);
-      long annsSecond = place.requests(new PersonId("ann-2"), "ANN@example.org", link);
+      Secret link = fixture.invited(WORKS);
+      long annsSecond = fixture.requests(new PersonId("ann-2"), "ANN@example.org", link);
       InvitationCommand.ConfirmAccount eves =
-          new InvitationCommand.ConfirmAccount(place.requests(EVE, STRANGER, link));
+          new InvitationCommand.ConfirmAccount(fixture.requests(EVE, STRANGER, link));
       TenantUser eve = new TenantUser(db.here(), EVE);
-      assertThat(refused(place.does(new InvitationCommand.ConfirmAccount(annsSecond))))
+      assertThat(refused(fixture.does(new InvitationCommand.ConfirmAccount(annsSecond))))
           .contains("your own account");
-      assertThat(place.casework().people().execute(eve, eves, CommandOptions.now()))
+      assertThat(fixture.casework().people().execute(eve, eves, CommandOptions.now()))
           .isInstanceOf(Outcome.NotFound.class);
 
-      appointEve(place, new HoldsPost("manager"));
+      appointEve(fixture, new HoldsPost("manager"));
 
-      assertThat(refused(place.casework().people().execute(eve, eves, CommandOptions.now())))
+      assertThat(refused(fixture.casework().people().execute(eve, eves, CommandOptions.now())))
           .contains("your own account");
-      assertThat(refused(place.does(eves))).contains("already has a role");
+      assertThat(refused(fixture.does(eves))).contains("already has a role");
     }
 
     @Test
     void is_waiting_is_decided_by_the_business_unit_only(TestStore db) {
-      Fixture place = begun(db);
-      long request = place.requests(BEN, OTHER, place.invited(WORKS));
-      appointEve(place, WORKS);
+      Fixture fixture = begun(db);
+      long request = fixture.requests(BEN, OTHER, fixture.invited(WORKS));
+      appointEve(fixture, WORKS);
       TenantUser eve = new TenantUser(db.here(), EVE);
       for (PeopleCommand decision :
           List.of(
               new InvitationCommand.ConfirmAccount(request),
               new InvitationCommand.DeclineAccount(request, true))) {
-        assertThat(refused(place.casework().people().execute(eve, decision, CommandOptions.now())))
+        assertThat(
+                refused(fixture.casework().people().execute(eve, decision, CommandOptions.now())))
             .contains("Only the business unit");
       }
-      assertThat(place.casework().people().accountsToConfirm(eve)).isZero();
-      assertThat(place.caller(BEN)).isEmpty();
+      assertThat(fixture.casework().people().accountsToConfirm(eve)).isZero();
+      assertThat(fixture.caller(BEN)).isEmpty();
     }
 
     @Test
     void has_its_name_and_address_stored_where_erasure_and_retention_reach_them(TestStore db) {
-      Fixture place = begun(db);
-      long request = place.requests(EVE, STRANGER, place.invited(WORKS));
-      PeopleHistory history = place.history();
+      Fixture fixture = begun(db);
+      long request = fixture.requests(EVE, STRANGER, fixture.invited(WORKS));
+      PeopleHistory history = fixture.history();
       assertThat(history.stored())
           .extracting(entry -> entry.content().utf8())
           .noneMatch(json -> json.contains("elsewhere") || json.contains("Benjamin"));
       List<ErasureCommand.Erase.Answer> stored =
-          PersonRecords.in(history.entries()).entries().get(place.waiting()).stream()
-              .filter(entry -> entry.place() == request)
+          PersonRecords.in(history.entries()).entries().get(fixture.waiting()).stream()
+              .filter(entry -> entry.sequence() == request)
               .flatMap(entry -> RetentionStatus.personal(entry).stream())
               .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
               .toList();
@@ -540,22 +544,22 @@ class InvitedPeopleTest {
 
       ErasureCommand.Erase erase = new ErasureCommand.Erase(stored, "She asked for it.");
       done(
-          place
+          fixture
               .casework()
               .people()
               .execute(
-                  place.ann(), erase, CommandOptions.now().withVersionTag(place.view().tag())));
+                  fixture.ann(), erase, CommandOptions.now().withVersionTag(fixture.view().tag())));
 
-      AccountRequest erased = place.view().roster().accountRequest(request).orElseThrow();
+      AccountRequest erased = fixture.view().roster().accountRequest(request).orElseThrow();
       assertThat(erased.name()).isEmpty();
       assertThat(erased.address()).isEmpty();
-      assertThat(place.history().chainHolds()).isTrue();
+      assertThat(fixture.history().chainHolds()).isTrue();
     }
 
-    private void appointEve(Fixture place, Holding role) {
-      done(place.does(new PersonCommand.NamePerson(EVE, "Eve Frost", Optional.empty())));
+    private void appointEve(Fixture fixture, Holding role) {
+      done(fixture.does(new PersonCommand.NamePerson(EVE, "Eve Frost", Optional.empty())));
       done(
-          place.does(
+          fixture.does(
               new AppointmentCommand.Appoint(
                   EVE, "council", role, TODAY, Optional.empty(), Map.of())));
     }
@@ -566,39 +570,39 @@ class InvitedPeopleTest {
   class ByAnAddress {
     @Test
     void is_invalid_is_refused(TestStore db) {
-      Fixture place = begun(db);
+      Fixture fixture = begun(db);
       for (String address : List.of("", "ben", "ben@example", "ben@exa mple.org", "ben,@x.org")) {
-        assertTrue(refused(place.does(invite(address, WORKS, false))).contains("email"), address);
+        assertTrue(refused(fixture.does(invite(address, WORKS, false))).contains("email"), address);
       }
     }
 
     @Test
     void is_already_in_use_is_refused_with_a_remedy(TestStore db) {
-      Fixture place = begun(db);
-      place.invited(WORKS);
+      Fixture fixture = begun(db);
+      fixture.invited(WORKS);
       assertTrue(
-          refused(place.does(invite("BEN@example.org", WORKS, false)))
+          refused(fixture.does(invite("BEN@example.org", WORKS, false)))
               .contains("Ben Field was invited at this email address on 14 January 2026."));
       done(
-          place.does(
+          fixture.does(
               new PersonCommand.NamePerson(ANN, "Ann Carter", Optional.of("ann@example.org"))));
       assertTrue(
-          refused(place.does(invite("ann@example.org", WORKS, false)))
+          refused(fixture.does(invite("ann@example.org", WORKS, false)))
               .contains("Ann Carter already uses this email address."));
       done(
-          place.does(
+          fixture.does(
               new PersonCommand.NamePerson(EVE, "Eve Lane", Optional.of("eve@example.org"))));
       assertTrue(
-          refused(place.does(invite("eve@example.org", WORKS, false)))
+          refused(fixture.does(invite("eve@example.org", WORKS, false)))
               .contains("Eve Lane, who has left, used this email address."));
     }
   }
 
   @Test
   void has_their_seat_reserved(TestStore db) {
-    Fixture place = begun(db);
-    place.invited(NominatedGroupFixture.LAY);
-    done(place.does(new PersonCommand.NamePerson(EVE, "Eve Lane")));
+    Fixture fixture = begun(db);
+    fixture.invited(NominatedGroupFixture.LAY);
+    done(fixture.does(new PersonCommand.NamePerson(EVE, "Eve Lane")));
     AppointmentCommand.Appoint same =
         new AppointmentCommand.Appoint(
             EVE,
@@ -607,27 +611,27 @@ class InvitedPeopleTest {
             TODAY,
             Optional.empty(),
             Map.of(NominatedGroupFixture.INTEREST, new Value.YesNo(false)));
-    assertTrue(refused(place.does(same)).contains("is full"));
-    done(place.does(new InvitationCommand.WithdrawInvitation(place.waiting())));
-    done(place.does(same));
+    assertTrue(refused(fixture.does(same)).contains("is full"));
+    done(fixture.does(new InvitationCommand.WithdrawInvitation(fixture.waiting())));
+    done(fixture.does(same));
   }
 
   @Test
   void keeps_their_identity_when_they_return(TestStore db) {
-    Fixture place = begun(db);
-    done(place.acceptInvitation(BEN, place.invited(WORKS)));
+    Fixture fixture = begun(db);
+    done(fixture.acceptInvitation(BEN, fixture.invited(WORKS)));
     String held =
-        place.view().roster().held().stream()
+        fixture.view().roster().held().stream()
             .filter(appointmentStatus -> appointmentStatus.appointment().person().equals(BEN))
             .findFirst()
             .orElseThrow()
             .id();
     done(
-        place.does(
+        fixture.does(
             new AppointmentCommand.EndAppointment(
                 held, Optional.empty(), AppointmentEnded.Because.LEFT, Optional.empty())));
-    assertEquals(Optional.empty(), place.caller(BEN));
-    Fixture later = place.after(Duration.ofDays(9));
+    assertEquals(Optional.empty(), fixture.caller(BEN));
+    Fixture later = fixture.after(Duration.ofDays(9));
     done(later.does(invite("ben.field@example.org", WORKS, false)));
     done(
         later.acceptInvitation(BEN, verified("ben.field@example.org"), link(later.mails().get(0))));
@@ -637,21 +641,21 @@ class InvitedPeopleTest {
 
   @Test
   void has_contact_details_that_an_erasure_removes(TestStore db) {
-    Fixture place = begun(db);
-    done(place.acceptInvitation(BEN, place.invited(WORKS)));
+    Fixture fixture = begun(db);
+    done(fixture.acceptInvitation(BEN, fixture.invited(WORKS)));
     CoverPeriod cover = new CoverPeriod(ANN, TODAY, TODAY.plusDays(5));
     PersonCommand.SayHowToReach sayHowToReach =
         new PersonCommand.SayHowToReach(BEN, Optional.of("07700 900 982"), Optional.of(cover));
     PeopleView view =
         done(
-            place
+            fixture
                 .casework()
                 .people()
                 .execute(new TenantUser(db.here(), BEN), sayHowToReach, CommandOptions.now()));
     assertEquals(Optional.of(cover), row(db, BEN).cover());
     assertTrue(
         refused(
-                place
+                fixture
                     .casework()
                     .people()
                     .execute(
@@ -661,30 +665,36 @@ class InvitedPeopleTest {
             .contains("Only the business unit can manage people"),
         "of themself alone");
     String bytes =
-        place.casework().auditTrail().ofPartnership(place.ann()).orElseThrow().stored().stream()
+        fixture.casework().auditTrail().ofPartnership(fixture.ann()).orElseThrow().stored().stream()
             .map(entry -> entry.content().utf8())
             .collect(Collectors.joining());
     for (String personal : List.of("Field", "ben@", "07700", "01632", "2026-01-19")) {
       assertFalse(bytes.contains(personal), personal);
     }
     List<ErasureCommand.Erase.Answer> all =
-        place.casework().auditTrail().ofPartnership(place.ann()).orElseThrow().entries().stream()
-            .filter(entry -> entry.place() > 2)
+        fixture
+            .casework()
+            .auditTrail()
+            .ofPartnership(fixture.ann())
+            .orElseThrow()
+            .entries()
+            .stream()
+            .filter(entry -> entry.sequence() > 2)
             .flatMap(
                 entry ->
-                    entry.what().answers().entrySet().stream()
+                    entry.event().answers().entrySet().stream()
                         .filter(answer -> answer.getValue() instanceof Value.Personal)
                         .map(
                             answer ->
-                                new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())))
+                                new ErasureCommand.Erase.Answer(entry.sequence(), answer.getKey())))
             .toList();
     assertEquals(7, all.size(), "name, address, telephone twice, and three parts of the cover");
     done(
-        place
+        fixture
             .casework()
             .people()
             .execute(
-                place.ann(),
+                fixture.ann(),
                 new ErasureCommand.Erase(all, "He asked for it."),
                 CommandOptions.now().withVersionTag(view.tag())));
     assertEquals(new PersonRow(BEN, "Name erased"), row(db, BEN));
@@ -700,25 +710,25 @@ class InvitedPeopleTest {
 
   @Test
   void can_be_covered_by_a_current_user_for_future_days(TestStore db) {
-    Fixture place = begun(db);
-    done(place.acceptInvitation(BEN, place.invited(WORKS)));
+    Fixture fixture = begun(db);
+    done(fixture.acceptInvitation(BEN, fixture.invited(WORKS)));
     Map.of(
             new CoverPeriod(BEN, TODAY, TODAY), "a different person to provide cover",
             new CoverPeriod(EVE, TODAY, TODAY), "who has a role",
             new CoverPeriod(ANN, TODAY, TODAY.minusDays(1)), "the same as or after the start date",
             new CoverPeriod(ANN, TODAY.minusDays(9), TODAY.minusDays(1)), "today or in the future")
         .forEach(
-            (cover, says) ->
+            (cover, message) ->
                 assertTrue(
                     refused(
-                            place.does(
+                            fixture.does(
                                 new PersonCommand.SayHowToReach(
                                     BEN, Optional.empty(), Optional.of(cover))))
-                        .contains(says),
-                    says));
+                        .contains(message),
+                    message));
     assertTrue(
         refused(
-                place.does(
+                fixture.does(
                     new PersonCommand.SayHowToReach(BEN, Optional.of("ring me"), Optional.empty())))
             .contains("telephone number"));
   }

@@ -104,9 +104,9 @@ class PeopleJournalTest {
   }
 
   private static AppointmentCommand.Appoint appointment(
-      PersonId person, Holding what, Map<String, Value> declared) {
+      PersonId person, Holding holding, Map<String, Value> declared) {
     return new AppointmentCommand.Appoint(
-        person, "council", what, TODAY, Optional.empty(), declared);
+        person, "council", holding, TODAY, Optional.empty(), declared);
   }
 
   private static AppointmentCommand.Appoint lay(PersonId person) {
@@ -188,7 +188,7 @@ class PeopleJournalTest {
     List<org.candour.domain.journal.JournalEntry> read =
         casework(db).auditTrail().ofPartnership(user).orElseThrow().entries();
     assertEquals(
-        "A long illness", read.get(read.size() - 1).what().answers().get("reason").words());
+        "A long illness", read.get(read.size() - 1).event().answers().get("reason").displayText());
   }
 
   @Nested
@@ -462,7 +462,7 @@ class PeopleJournalTest {
         outcomes.stream()
             .filter(Outcome.Refused.class::isInstance)
             .flatMap(o -> ((Outcome.Refused<PeopleView>) o).reasons().stream())
-            .map(Reason::says)
+            .map(Reason::message)
             .distinct()
             .toList();
     assertEquals(
@@ -478,13 +478,13 @@ class PeopleJournalTest {
   void and_what_is_withdrawn_is_in_no_list(TestStore db) {
     TenantUser ann = begun(db);
     PeopleView view = does(db, ann, named(BEN, "Ben Field"), lay(BEN));
-    long place = view.roster().held().get(1).place();
+    long sequence = view.roster().held().get(1).sequence();
     CommandOptions seen = CommandOptions.now().withVersionTag(view.tag());
     done(
         casework(db)
             .people()
             .execute(
-                ann, new AppointmentCommand.WithdrawAppointment(place, "Another person"), seen));
+                ann, new AppointmentCommand.WithdrawAppointment(sequence, "Another person"), seen));
     assertEquals(1, db.get(tx -> tx.appointments().all(db.here())).size());
     assertEquals(List.of(), db.get(tx -> tx.appointments().of(db.here(), BEN)));
     assertFalse(db.get(tx -> tx.appointments().partnershipsOf(BEN)).contains(db.here()));
@@ -492,7 +492,7 @@ class PeopleJournalTest {
         Outcome.Changed.class,
         casework(db)
             .people()
-            .execute(ann, new AppointmentCommand.WithdrawAppointment(place, ""), seen));
+            .execute(ann, new AppointmentCommand.WithdrawAppointment(sequence, ""), seen));
   }
 
   @Test

@@ -187,9 +187,9 @@ class DraftServiceTest {
   void says_how_many_reverted_sentences_are_not_listed() {
     assertEquals(20, reasonsForReverting(20).size());
     assertEquals(
-        "Your text would also undo 1 more change.", reasonsForReverting(21).get(20).says());
+        "Your text would also undo 1 more change.", reasonsForReverting(21).get(20).message());
     assertEquals(
-        "Your text would also undo 5 more changes.", reasonsForReverting(25).get(20).says());
+        "Your text would also undo 5 more changes.", reasonsForReverting(25).get(20).message());
   }
 
   private static List<Reason> reasonsForReverting(int count) {

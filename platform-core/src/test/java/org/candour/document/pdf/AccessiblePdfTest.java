@@ -124,9 +124,9 @@ class AccessiblePdfTest {
     return save(name, out.toByteArray());
   }
 
-  private static byte[] paper(String name, Passage... says) throws IOException {
+  private static byte[] paper(String name, Passage... passages) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PRINTER.print(new GeneratedPaper("Minutes of the panel", MARKING, List.of(says)), out);
+    PRINTER.print(new GeneratedPaper("Minutes of the panel", MARKING, List.of(passages)), out);
     return save(name, out.toByteArray());
   }
 

@@ -93,7 +93,7 @@ class ChairTest {
     @Test
     void is_the_head_of_safeguarding_otherwise() {
       Chair chair = chair(likely(false));
-      assertEquals("The chair for this case is the Head of Safeguarding.", chair.says());
+      assertEquals("The chair for this case is the Head of Safeguarding.", chair.message());
       assertEquals(Optional.empty(), chair.refusal(holding("council", "head")));
       assertEquals(Optional.of("head"), rule.post(likely(false)));
     }
@@ -105,7 +105,7 @@ class ChairTest {
       assertEquals(
           "The chair depends on information that has not been recorded: a serious case"
               + " review is likely. It will be the Service Director or Head of Safeguarding.",
-          chair.says());
+          chair.message());
       assertTrue(chair.allows(holding("council", "head")));
       assertFalse(chair.allows(holding("council", "administrator")));
       assertEquals(Optional.empty(), rule.post(Facts.none()));
@@ -124,7 +124,7 @@ class ChairTest {
       assertFalse(chair.allows(holding("mental-health-trust", "nurse")));
       assertEquals(
           "The chair is one of: Service Director, Head of Safeguarding and commander.",
-          chair.says());
+          chair.message());
     }
 
     @Test
@@ -143,7 +143,7 @@ class ChairTest {
       Chair chair = rule.chair(Facts.none(), DAY, REGISTER);
       assertTrue(chair.allows(holding("council", "head")));
       assertFalse(chair.allows(holding("council", "director")));
-      assertEquals("The chair is the Head of Safeguarding.", chair.says());
+      assertEquals("The chair is the Head of Safeguarding.", chair.message());
       assertEquals(Optional.of("head"), rule.post(Facts.none()));
     }
   }
@@ -176,7 +176,8 @@ class ChairTest {
       assertFalse(chair.allows(holding("police", "anybody")));
       assertFalse(chair.allows(asNonVoting(holding("council", "anybody"))));
       assertEquals(
-          "The chair rotates between agencies; the current turn is the council's.", chair.says());
+          "The chair rotates between agencies; the current turn is the council's.",
+          chair.message());
     }
 
     @Test
@@ -228,7 +229,7 @@ class ChairTest {
               + " Safeguarding's. There is an interest in this item, so it passes to "
               + REGISTER.agencyName("health")
               + ".",
-          chair.says());
+          chair.message());
     }
 
     @Test
@@ -260,7 +261,7 @@ class ChairTest {
       assertEquals(
           "The chair is the Head of Safeguarding. If the chair is absent, the vice-chair"
               + " takes over: the chair is the Service Director.",
-          chair.says());
+          chair.message());
     }
 
     @Test
@@ -297,7 +298,7 @@ class ChairTest {
       assertTrue(chair(alone).allows(head));
       assertEquals(
           "The chair is the Head of Safeguarding. No one else can chair in their absence.",
-          chair(alone).says());
+          chair(alone).message());
       assertEquals(Optional.of("head"), alone.post(Facts.none()));
     }
   }
@@ -318,7 +319,7 @@ class ChairTest {
     void says_when_it_ends() {
       assertTrue(
           rule.chair(Facts.none(), LocalDate.of(2026, 1, 14), REGISTER)
-              .says()
+              .message()
               .endsWith("The term is normally 2 years, up to 14 January 2026."));
     }
 
@@ -327,7 +328,7 @@ class ChairTest {
       Chair chair = rule.chair(Facts.none(), LocalDate.of(2026, 1, 15), REGISTER);
       assertTrue(
           chair
-              .says()
+              .message()
               .endsWith(
                   "The term of 2 years ended on 14 January 2026: the chair normally"
                       + " changes, unless a reason is recorded."));
@@ -338,7 +339,7 @@ class ChairTest {
   @Test
   void any_chair_is_accepted_when_the_framework_sets_no_rule() {
     Chair chair = new ChairNotSet().chair(Facts.none(), DAY, REGISTER);
-    assertEquals("The chair is not set in the policy.", chair.says());
+    assertEquals("The chair is not set in the policy.", chair.message());
     assertEquals(Optional.empty(), chair.refusal(holding("anywhere", "anything")));
   }
 }

@@ -96,7 +96,7 @@ class MeetingProgrammeTest {
       assertEquals(
           "1 of 4 meetings held, 1 scheduled, from 1 April 2026 to 31 March 2027. 2 more"
               + " to schedule by 31 March 2027.",
-          due.says());
+          due.message());
       assertTrue(due.open());
     }
 
@@ -123,7 +123,8 @@ class MeetingProgrammeTest {
       List<ExpectedOccurrence> all =
           expected(frequency, Optional.of(MeetingMode.IN_ROOM), "2027-02-01", "2026-04-14 online");
       assertEquals("OPEN 2027-03-31", describe(all));
-      assertTrue(all.get(0).says().startsWith("0 of 1 meeting in person held"), all.get(0)::says);
+      assertTrue(
+          all.get(0).message().startsWith("0 of 1 meeting in person held"), all.get(0)::message);
       assertEquals(
           "KEPT 2027-03-31",
           describe(
@@ -149,7 +150,7 @@ class MeetingProgrammeTest {
           "At least 2 in any 12 months: 1 meeting more within 12 months of 1 April 2026;"
               + " held so far: the last on 10 May 2026. It is due by 1 April 2027 and has not"
               + " been scheduled.",
-          all.get(0).says());
+          all.get(0).message());
     }
 
     @Test
@@ -168,7 +169,7 @@ class MeetingProgrammeTest {
       List<ExpectedOccurrence> all =
           expected(new InMonths(months, false), Optional.empty(), "2026-12-01", "2026-07-14");
       assertEquals("MISSED 2026-11-30, OPEN 2027-03-31", describe(all));
-      assertEquals("Missed: No meeting held in November 2026.", all.get(0).says());
+      assertEquals("Missed: No meeting held in November 2026.", all.get(0).message());
     }
 
     @Test
@@ -177,7 +178,7 @@ class MeetingProgrammeTest {
           expected(new InMonths(months, true), Optional.empty(), "2026-12-01", "2026-07-14");
       assertEquals("UNUSUAL 2026-11-30, OPEN 2027-03-31", describe(all));
       assertEquals(
-          "No meeting held in November 2026, when there usually is one.", all.get(0).says());
+          "No meeting held in November 2026, when there usually is one.", all.get(0).message());
     }
 
     @Test
@@ -259,7 +260,7 @@ class MeetingProgrammeTest {
           "After a notification came in (NS-2026-0001): 19 June 2026: 14 working days"
               + " after 1 June 2026 (counted as day 0), not counting weekends. It is due by 19"
               + " June 2026 and has not been scheduled.",
-          all.get(0).says());
+          all.get(0).message());
     }
 
     @Test
@@ -269,8 +270,8 @@ class MeetingProgrammeTest {
       List<ExpectedOccurrence> all = expected(within, Optional.empty(), "2026-06-30", "2026-06-25");
       assertEquals("KEPT 2026-06-19", describe(all));
       assertTrue(
-          all.get(0).says().endsWith("Held on 25 June 2026, after the deadline."),
-          all.get(0)::says);
+          all.get(0).message().endsWith("Held on 25 June 2026, after the deadline."),
+          all.get(0)::message);
     }
 
     @Test

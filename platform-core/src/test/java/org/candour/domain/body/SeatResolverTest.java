@@ -40,7 +40,7 @@ class SeatResolverTest {
       assertTrue(sits("adults-director", facts));
       assertEquals(
           "adults-director can attend for: Council, adults as a member.",
-          seating("adults-director", facts).says());
+          seating("adults-director", facts).message());
     }
 
     @Test
@@ -56,7 +56,7 @@ class SeatResolverTest {
           panel
               .seating()
               .of(ReviewPanelFixture.person("colleague"), "A Colleague", DAY, facts)
-              .says());
+              .message());
     }
   }
 
@@ -98,7 +98,7 @@ class SeatResolverTest {
               + " council place depends on information that has not been recorded: the subject"
               + " is a child; the council place depends on information that has not been"
               + " recorded: the subject is an adult.",
-          seating("childrens-director", Facts.none()).says());
+          seating("childrens-director", Facts.none()).message());
     }
 
     @Test
@@ -129,7 +129,7 @@ class SeatResolverTest {
       assertEquals(
           "police-deputy is not a member of the Case Review Panel for this case: the"
               + " Police place cannot be filled by a deputy.",
-          seating("police-deputy", facts).says());
+          seating("police-deputy", facts).message());
     }
 
     @Test
@@ -137,7 +137,7 @@ class SeatResolverTest {
       assertEquals(
           "outside-deputy is not a member of the Case Review Panel for this case: the ICB"
               + " place can only be filled by that agency’s own staff.",
-          seating("outside-deputy", facts).says());
+          seating("outside-deputy", facts).message());
     }
   }
 
@@ -150,7 +150,7 @@ class SeatResolverTest {
   void a_person_from_an_agency_without_a_seat_is_told_only_that() {
     assertEquals(
         "visitor is not a member of the Case Review Panel for this case.",
-        seating("visitor", ReviewPanelFixture.about("adult")).says());
+        seating("visitor", ReviewPanelFixture.about("adult")).message());
   }
 
   @Test

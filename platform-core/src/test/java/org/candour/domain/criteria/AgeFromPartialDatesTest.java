@@ -60,8 +60,8 @@ class AgeFromPartialDatesTest {
 
   @Test
   void asks_for_the_exact_day_when_it_would_decide_the_answer() {
-    String says = evaluate(ADULT, "2010", "2026-12-01").why();
-    assertTrue(says.contains("the full date is needed"), says);
+    String message = evaluate(ADULT, "2010", "2026-12-01").why();
+    assertTrue(message.contains("the full date is needed"), message);
     assertEquals(
         "this is not known: The person was 16 or over",
         ADULT.evaluate(new Facts(Map.of("born", date("2010")))).why());

@@ -23,10 +23,10 @@ class CaseSubjectTest {
   @Test
   void is_derived_from_the_name_and_birth_date_facts() {
     for (String fact : List.of("name", "child-name", "name-of-the-adult", "also-known-as")) {
-      assertEquals("Zoë O’Brien, born 14 May 2019", of(fact, "Zoë O’Brien").words(), fact);
+      assertEquals("Zoë O’Brien, born 14 May 2019", of(fact, "Zoë O’Brien").displayText(), fact);
     }
-    assertEquals("", of("course-name", "Neglect").words());
-    assertEquals("", of("child-name", " ").words());
+    assertEquals("", of("course-name", "Neglect").displayText());
+    assertEquals("", of("child-name", " ").displayText());
     assertEquals(
         List.of("Jo Li", "Jojo"),
         CaseSubject.of(

@@ -89,7 +89,7 @@ class FieldTest {
   }
 
   private static String describe(Field field, Value value) {
-    return field.validate(value).map(Reason::says).orElse("");
+    return field.validate(value).map(Reason::message).orElse("");
   }
 
   @Test
@@ -97,8 +97,8 @@ class FieldTest {
     Value year = new Value.Partly(2019, Optional.empty());
     assertEquals("", describe(BORN, year));
     assertTrue(plain("at", "When", FieldKind.MOMENT).validate(year).isPresent());
-    assertEquals("2019", BORN.words(year));
-    assertEquals("March 2019", BORN.words(new Value.Partly(2019, Optional.of(3))));
+    assertEquals("2019", BORN.displayText(year));
+    assertEquals("March 2019", BORN.displayText(new Value.Partly(2019, Optional.of(3))));
   }
 
   @Test
@@ -107,7 +107,9 @@ class FieldTest {
     assertTrue(BORN.validateNotInFuture(new Value.Partly(2026, Optional.of(3)), now).isEmpty());
     assertEquals(
         "“Date of birth” must not be in the future. You entered April 2026.",
-        BORN.validateNotInFuture(new Value.Partly(2026, Optional.of(4)), now).orElseThrow().says());
+        BORN.validateNotInFuture(new Value.Partly(2026, Optional.of(4)), now)
+            .orElseThrow()
+            .message());
   }
 
   @Nested
@@ -151,7 +153,7 @@ class FieldTest {
     void is_formatted_entry_by_entry_with_the_labels_of_the_form() {
       assertEquals(
           "1. Name: Ann; Date of birth: 2 January 1990; Relationship: Mother. 2. Name: Not known.",
-          HOUSEHOLD.words(rows(ANN, Map.of("name", new Value.NotKnown()))));
+          HOUSEHOLD.displayText(rows(ANN, Map.of("name", new Value.NotKnown()))));
     }
 
     @Test
@@ -178,7 +180,7 @@ class FieldTest {
     @Test
     void is_accepted_where_the_form_allows_it_and_shown_with_its_label() {
       assertEquals("", describe(HOUSEHOLD, new Value.Nil()));
-      assertEquals("Nobody", HOUSEHOLD.words(new Value.Nil()));
+      assertEquals("Nobody", HOUSEHOLD.displayText(new Value.Nil()));
     }
 
     @Test

@@ -23,7 +23,7 @@ class MoneyAndPersonTest {
       })
   void reads_pounds_as_pence(String typed, long pence, String shown) {
     assertThat(FieldKind.MONEY.read(typed)).contains(new Value.Money(pence));
-    assertThat(new Value.Money(pence).words()).isEqualTo(shown);
+    assertThat(new Value.Money(pence).displayText()).isEqualTo(shown);
   }
 
   @ParameterizedTest
@@ -69,6 +69,6 @@ class MoneyAndPersonTest {
     Value rows =
         new Value.Rows(
             List.of(Map.of("amount", new Value.Money(150)), Map.of("amount", new Value.Money(50))));
-    assertThat(group.words(rows)).endsWith("Total: £2.");
+    assertThat(group.displayText(rows)).endsWith("Total: £2.");
   }
 }

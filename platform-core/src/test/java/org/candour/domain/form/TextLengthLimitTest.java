@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class TextLengthLimitTest {
   private static Optional<String> validationError(FieldKind kind, String text) {
     Field field = new Field("name", "Name", Optional.empty(), kind, List.of(), false);
-    return field.validate(new Value.Text(text)).map(Reason::says);
+    return field.validate(new Value.Text(text)).map(Reason::message);
   }
 
   @Nested

@@ -30,6 +30,6 @@ class WebAddressTest {
         "https://example.org/two words"
       })
   void refuses_anything_else(String address) {
-    assertThat(LINK.validate(new Value.Text(address)).orElseThrow().says()).contains("https://");
+    assertThat(LINK.validate(new Value.Text(address)).orElseThrow().message()).contains("https://");
   }
 }

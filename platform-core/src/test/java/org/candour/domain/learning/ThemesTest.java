@@ -26,7 +26,7 @@ class ThemesTest {
     Themes themes = Themes.of(List.of(COUNTY_LINES), List.of());
     List<String> chosen = List.of(COUNTY_LINES.id());
     assertThat(themes.validate(chosen, List.of()))
-        .extracting(Reason::says)
+        .extracting(Reason::message)
         .containsExactly("The theme “County lines” has been retired.");
     assertThat(themes.validate(chosen, chosen)).isEmpty();
     assertThat(themes.offered(List.of())).isEqualTo(Themes.DEFAULT.all());

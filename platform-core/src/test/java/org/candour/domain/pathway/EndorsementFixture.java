@@ -18,7 +18,7 @@ public final class EndorsementFixture {
       StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<PathwayQuestion> asks,
+      List<PathwayQuestion> questions,
       String of,
       List<EndorsementOutcome> outcomes,
       NoResponseRule silence) {
@@ -29,7 +29,7 @@ public final class EndorsementFixture {
         guard,
         limits,
         owner,
-        asks,
+        questions,
         of,
         outcomes,
         silence,

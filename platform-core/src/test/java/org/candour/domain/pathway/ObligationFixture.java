@@ -19,10 +19,10 @@ public final class ObligationFixture {
       StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<PathwayQuestion> asks,
+      List<PathwayQuestion> questions,
       List<Option> answers,
       List<Owner> tells) {
     return new Obligation(
-        id, name, rule, guard, limits, owner, asks, answers, tells, false, Set.of());
+        id, name, rule, guard, limits, owner, questions, answers, tells, false, Set.of());
   }
 }

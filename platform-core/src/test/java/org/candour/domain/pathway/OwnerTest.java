@@ -63,8 +63,9 @@ class OwnerTest {
 
   @Test
   void a_post_or_body_is_named_with_its_article_once() {
-    assertEquals("the Chief Nurse", new Owner.HolderOf("nurse", "Chief Nurse").said());
-    assertEquals("the Review Panel", new Owner.OfBody("panel", "the Review Panel").said());
-    assertEquals("Northshire Police", new Owner.OfAgency("police", "Northshire Police").said());
+    assertEquals("the Chief Nurse", new Owner.HolderOf("nurse", "Chief Nurse").displayText());
+    assertEquals("the Review Panel", new Owner.OfBody("panel", "the Review Panel").displayText());
+    assertEquals(
+        "Northshire Police", new Owner.OfAgency("police", "Northshire Police").displayText());
   }
 }

@@ -37,7 +37,7 @@ class DudleyQuorumTest {
   void is_quorate_with_one_from_each() {
     QuorumVerdict verdict = evaluate(HEALTH, POLICE, COUNCIL);
     assertEquals(QUORATE, verdict.state());
-    assertEquals("Quorate: 3 of 3 required representatives are present.", verdict.says());
+    assertEquals("Quorate: 3 of 3 required representatives are present.", verdict.message());
   }
 
   @Test
@@ -78,7 +78,7 @@ class DudleyQuorumTest {
               + " representative from health. There is no representative from the police. To"
               + " become quorate you need a representative from health and a representative from"
               + " the police.",
-          evaluate(COUNCIL).says());
+          evaluate(COUNCIL).message());
     }
 
     @Test

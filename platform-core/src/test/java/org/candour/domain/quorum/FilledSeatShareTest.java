@@ -66,7 +66,7 @@ class FilledSeatShareTest {
         "Not quorate. 2 present of the 3 needed: at least half of the 5 filled places for"
             + " the statutory partners. To become quorate you need 1 more person in places for"
             + " the statutory partners.",
-        verdict.says());
+        verdict.message());
   }
 
   @Test
@@ -104,7 +104,7 @@ class FilledSeatShareTest {
     void is_not_met_while_seat_occupancy_is_unknown() {
       QuorumVerdict verdict = evaluate(quorum, 5, 7, SeatOccupancy.notKnown());
       assertFalse(verdict.allows());
-      assertTrue(verdict.says().contains("It is not known how many places are filled."));
+      assertTrue(verdict.message().contains("It is not known how many places are filled."));
     }
   }
 }

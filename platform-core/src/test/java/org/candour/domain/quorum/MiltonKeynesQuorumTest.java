@@ -75,7 +75,7 @@ class MiltonKeynesQuorumTest {
           "Not quorate: 4 of 5 required representatives are present. There is no"
               + " representative from the mental health trust. To become quorate you need a"
               + " representative from the mental health trust.",
-          verdict.says());
+          verdict.message());
     }
   }
 
@@ -99,7 +99,7 @@ class MiltonKeynesQuorumTest {
           "Not quorate. 3 of the 4 members needed from the responsible authorities are"
               + " present. To become quorate you need 1 more member from the responsible"
               + " authorities.",
-          verdict.says());
+          verdict.message());
     }
 
     @Test
@@ -185,7 +185,7 @@ class MiltonKeynesQuorumTest {
               + " become quorate you need 1 more member other than councillors.",
           read(Reading.OF_THOSE_NEEDED)
               .evaluate(together(members(4, "ward", "councillor"), members(2, "officer")))
-              .says());
+              .message());
     }
 
     @Test
@@ -206,10 +206,10 @@ class MiltonKeynesQuorumTest {
     void states_which_interpretation_it_uses() {
       assertEquals(
           "At least 6 members, and of those 6 at most half councillors.",
-          read(Reading.OF_THOSE_NEEDED).words());
+          read(Reading.OF_THOSE_NEEDED).displayText());
       assertEquals(
           "At least 6 members, and of all present at most half councillors.",
-          read(Reading.OF_ALL_PRESENT).words());
+          read(Reading.OF_ALL_PRESENT).displayText());
     }
   }
 
@@ -263,7 +263,7 @@ class MiltonKeynesQuorumTest {
           "Quorum is not set in the policy. Recommended: one from each of: the council,"
               + " the ICB and the police. That would not be met. It will only apply if the"
               + " partnership adopts it.",
-          notAdopted.evaluate(List.of(COUNCIL, HEALTH)).says());
+          notAdopted.evaluate(List.of(COUNCIL, HEALTH)).message());
     }
 
     @Test
@@ -271,14 +271,14 @@ class MiltonKeynesQuorumTest {
       assertTrue(
           notAdopted
               .evaluate(List.of(COUNCIL, HEALTH, POLICE))
-              .says()
+              .message()
               .contains("That would be met."));
     }
 
     @Test
     void once_adopted_the_recommendation_is_the_rule() {
       assertEquals(NOT_QUORATE, adopted.evaluate(List.of(COUNCIL, HEALTH)).state());
-      assertEquals("One from each of: the council, the ICB and the police.", adopted.words());
+      assertEquals("One from each of: the council, the ICB and the police.", adopted.displayText());
       assertFalse(adopted.evaluate(List.of(COUNCIL, HEALTH)).allows());
       assertEquals(QUORATE, adopted.evaluate(List.of(COUNCIL, HEALTH, POLICE)).state());
     }
@@ -291,7 +291,7 @@ class MiltonKeynesQuorumTest {
     void have_no_quorum_and_nothing_is_recommended() {
       QuorumVerdict verdict = QuorumNotSet.silent().evaluate(List.of());
       assertEquals(NOT_SET, verdict.state());
-      assertEquals("Quorum is not set in the policy.", verdict.says());
+      assertEquals("Quorum is not set in the policy.", verdict.message());
       assertTrue(verdict.needs().isEmpty());
     }
   }

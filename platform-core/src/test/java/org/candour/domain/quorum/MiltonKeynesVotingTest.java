@@ -59,7 +59,7 @@ class MiltonKeynesVotingTest {
       assertEquals(
           "Not carried: all 5 responsible authorities must vote in favour. 4 for, 0"
               + " against. Did not vote in favour: probation.",
-          verdict.says());
+          verdict.message());
     }
 
     @Test
@@ -72,14 +72,14 @@ class MiltonKeynesVotingTest {
       Attendee deputy = deputyOf(probation);
       VoteVerdict verdict = fourAyes.with(deputy).votes(deputy, AYE).evaluate(financial);
       assertEquals(State.CARRIED, verdict.state());
-      assertEquals("Carried: all 5 responsible authorities voted in favour.", verdict.says());
+      assertEquals("Carried: all 5 responsible authorities voted in favour.", verdict.message());
     }
 
     @Test
     void a_financial_item_fails_when_one_of_the_five_is_against() {
       VoteVerdict verdict = fourAyes.with(probation).votes(probation, NO).evaluate(financial);
       assertEquals(State.NOT_CARRIED, verdict.state());
-      assertTrue(verdict.says().contains("1 against (Member of probation)"));
+      assertTrue(verdict.message().contains("1 against (Member of probation)"));
     }
 
     @Test
@@ -88,7 +88,7 @@ class MiltonKeynesVotingTest {
       Reason refused = verdict.refused().get(0);
       assertEquals(
           "Member of cabinet member has no vote: only responsible authorities vote on this.",
-          refused.says());
+          refused.message());
       assertEquals(Reason.Kind.RULE, refused.kind());
       assertEquals(4, verdict.cast().size());
     }
@@ -102,7 +102,7 @@ class MiltonKeynesVotingTest {
     void the_description_says_that_absent_members_have_not_voted_for_it() {
       assertEquals(
           "All responsible authorities must vote in favour, including any who are absent.",
-          financial.words());
+          financial.displayText());
     }
   }
 
@@ -133,7 +133,7 @@ class MiltonKeynesVotingTest {
               .evaluate(inTheRoom);
       assertEquals(
           List.of("Member of gp is not attending in person, so their vote is not recorded."),
-          verdict.refused().stream().map(Reason::says).toList());
+          verdict.refused().stream().map(Reason::message).toList());
       assertEquals(List.of(), verdict.dissent());
     }
 
@@ -142,14 +142,14 @@ class MiltonKeynesVotingTest {
       Attendee expert = AttendeeFixtures.guest("The expert", AttendanceClass.INVITEE);
       VoteVerdict verdict =
           VotingScenario.of(leader, expert).votes(expert, AYE).evaluate(inTheRoom);
-      assertEquals("The expert is invited, not a member.", verdict.refused().get(0).says());
+      assertEquals("The expert is invited, not a member.", verdict.refused().get(0).message());
     }
 
     @Test
     void the_description_mentions_the_room() {
       assertEquals(
           "Members in the room vote; more than half of the voting members present decides.",
-          inTheRoom.words());
+          inTheRoom.displayText());
     }
   }
 }

@@ -162,7 +162,7 @@ class QuorumCountingTest {
       assertEquals(
           "Quorate: 2 of 2 required representatives are present. 3 members are present; 3"
               + " needed.",
-          evaluate(quorum, member("police"), coordinator, member("hospital")).says());
+          evaluate(quorum, member("police"), coordinator, member("hospital")).message());
     }
 
     @Test
@@ -171,14 +171,14 @@ class QuorumCountingTest {
           "Not quorate: 1 of 2 required representatives is present. Not present: the"
               + " Domestic Abuse Co-ordinator. 2 of the 3 members needed are present. To become"
               + " quorate you need the Domestic Abuse Co-ordinator and 1 more member.",
-          evaluate(quorum, member("police"), member("council")).says());
+          evaluate(quorum, member("police"), member("council")).message());
     }
 
     @Test
     void say_all_they_ask_for() {
       assertEquals(
           "One from each of: the police and the Domestic Abuse Co-ordinator. At least 3 members.",
-          quorum.words());
+          quorum.displayText());
     }
 
     @Test

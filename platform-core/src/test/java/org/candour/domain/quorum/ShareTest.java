@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ShareTest {
   @ParameterizedTest(name = "{0} in {1} of {2} is {3}")
   @CsvSource({"1, 2, 6, 3", "1, 2, 7, 3", "1, 3, 7, 2", "2, 3, 9, 6"})
-  void rounds_down_so_that_the_share_is_never_exceeded(int part, int whole, int of, int most) {
-    assertEquals(most, new Share(part, whole).of(of));
+  void rounds_down_so_that_the_share_is_never_exceeded(int part, int whole, int of, int maximum) {
+    assertEquals(maximum, new Share(part, whole).of(of));
   }
 
   @ParameterizedTest(name = "{2} need {3} others to be {0} in {1}")

@@ -22,7 +22,7 @@ class StockportAndKentQuorumTest {
     @Test
     void says_that_the_framework_does_not_set_one() {
       QuorumVerdict verdict = QuorumNotSet.silent().evaluate(List.of(member("health")));
-      assertEquals("Quorum is not set in the policy.", verdict.says());
+      assertEquals("Quorum is not set in the policy.", verdict.message());
       assertEquals(State.NOT_SET, verdict.state());
     }
 
@@ -53,7 +53,7 @@ class StockportAndKentQuorumTest {
       QuorumVerdict verdict =
           new QuorumNotSet(Optional.of(recommended), false).evaluate(withoutSocialWork);
       assertEquals(State.NOT_SET, verdict.state());
-      assertTrue(verdict.says().contains("That would not be met."));
+      assertTrue(verdict.message().contains("That would not be met."));
       assertEquals("does not count towards the quorum", verdict.notCounted().get(0).why());
     }
 
@@ -69,7 +69,7 @@ class StockportAndKentQuorumTest {
       assertEquals(
           "Quorum is not set in the policy. Recommended: one from each of: the council,"
               + " the police and health.",
-          new QuorumNotSet(Optional.of(recommended), false).words());
+          new QuorumNotSet(Optional.of(recommended), false).displayText());
     }
   }
 }

@@ -30,7 +30,8 @@ class ClockChangeTest {
       DeadlineCalculation limit = count(hours(24), at("Sat 28 Mar 2026 16:00"));
 
       assertEquals(at("Sun 29 Mar 2026 17:00").instant(), limit.lastMoment());
-      assertEquals("29 March 2026 at 5pm: 24 hours after 28 March 2026 at 4pm", limit.words());
+      assertEquals(
+          "29 March 2026 at 5pm: 24 hours after 28 March 2026 at 4pm", limit.displayText());
     }
 
     @Test
@@ -92,15 +93,17 @@ class ClockChangeTest {
     @Test
     void the_hour_that_comes_twice_says_which_of_the_two_is_meant() {
       assertEquals(
-          "25 October 2026 at 1:30am British Summer Time", utc("2026-10-25T00:30:00Z").words());
+          "25 October 2026 at 1:30am British Summer Time",
+          utc("2026-10-25T00:30:00Z").displayText());
       assertEquals(
-          "25 October 2026 at 1:30am Greenwich Mean Time", utc("2026-10-25T01:30:00Z").words());
+          "25 October 2026 at 1:30am Greenwich Mean Time",
+          utc("2026-10-25T01:30:00Z").displayText());
     }
 
     @Test
     void the_hours_on_either_side_need_no_such_qualifier() {
-      assertEquals("25 October 2026 at 12:59am", utc("2026-10-24T23:59:00Z").words());
-      assertEquals("25 October 2026 at 2am", utc("2026-10-25T02:00:00Z").words());
+      assertEquals("25 October 2026 at 12:59am", utc("2026-10-24T23:59:00Z").displayText());
+      assertEquals("25 October 2026 at 2am", utc("2026-10-25T02:00:00Z").displayText());
     }
   }
 

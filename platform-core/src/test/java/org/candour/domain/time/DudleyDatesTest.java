@@ -119,7 +119,8 @@ class DudleyDatesTest {
       DeadlineCalculation committee = count(monthsAndAHalf(5), commissioned);
 
       assertEquals(day("Mon 15 Feb 2027"), committee.day());
-      assertEquals("15 February 2027: 5 and a half months after 31 August 2026", committee.words());
+      assertEquals(
+          "15 February 2027: 5 and a half months after 31 August 2026", committee.displayText());
     }
 
     @ParameterizedTest(name = "{0} months: {1}, {2}")

@@ -45,7 +45,7 @@ class EarliestDeadlineTest {
 
   @Test
   void of_one_is_that_one() {
-    assertEquals(tuesday.words(), new EarliestDeadline(List.of(tuesday)).explain());
+    assertEquals(tuesday.displayText(), new EarliestDeadline(List.of(tuesday)).explain());
   }
 
   @Test

@@ -52,8 +52,8 @@ class EventTimeTest {
       "2026-07-14T13:00:00Z, 14 July 2026 at 2pm",
       "2026-09-01T22:59:00Z, 1 September 2026 at 11:59pm"
     })
-    void is_formatted_in_local_time(String instant, String words) {
-      assertEquals(words, utc(instant).words());
+    void is_formatted_in_local_time(String instant, String text) {
+      assertEquals(text, utc(instant).displayText());
     }
   }
 
@@ -68,7 +68,7 @@ class EventTimeTest {
       assertEquals(Instant.parse("2026-03-29T00:00:00Z"), sunday.start());
       assertEquals(Instant.parse("2026-03-29T22:59:59.999999Z"), sunday.last());
       assertTrue(sunday.dayOnly());
-      assertEquals("29 March 2026", sunday.words());
+      assertEquals("29 March 2026", sunday.displayText());
     }
   }
 

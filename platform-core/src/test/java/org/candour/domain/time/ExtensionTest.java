@@ -30,7 +30,7 @@ class ExtensionTest {
     assertEquals(
         "7 May 2026: 15 working days after 15 April 2026 (counted as day 0), not counting weekends"
             + " and 4 May 2026 (Early May bank holiday)",
-        extended.words());
+        extended.displayText());
   }
 
   @Test

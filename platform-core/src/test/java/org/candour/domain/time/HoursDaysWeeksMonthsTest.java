@@ -40,7 +40,7 @@ class HoursDaysWeeksMonthsTest {
       assertEquals(
           "7 March 2026 at 11:59pm: 24 hours from the start of 7 March 2026, because the"
               + " time is not known",
-          limit.words());
+          limit.displayText());
     }
 
     @Test
@@ -98,7 +98,7 @@ class HoursDaysWeeksMonthsTest {
 
       assertEquals(day("Mon 6 Apr 2026"), limit.day());
       assertEquals(List.of(), limit.skipped());
-      assertEquals("6 April 2026: 4 days after 2 April 2026", limit.words());
+      assertEquals("6 April 2026: 4 days after 2 April 2026", limit.displayText());
     }
 
     @Test
@@ -107,7 +107,7 @@ class HoursDaysWeeksMonthsTest {
 
       assertFalse(limit.isLate(at("Thu 9 Apr 2026 23:59")));
       assertTrue(limit.isLate(at("Fri 10 Apr 2026 0:00")));
-      assertEquals("9 April 2026: 1 week after 2 April 2026", limit.words());
+      assertEquals("9 April 2026: 1 week after 2 April 2026", limit.displayText());
     }
   }
 
@@ -130,7 +130,7 @@ class HoursDaysWeeksMonthsTest {
     @Test
     void half_a_month_is_15_days() {
       assertEquals(day("Mon 16 Mar 2026"), count(monthsAndAHalf(0), on("Sun 1 Mar 2026")).day());
-      assertEquals("half a month", monthsAndAHalf(0).words());
+      assertEquals("half a month", monthsAndAHalf(0).displayText());
     }
 
     @Test
@@ -148,7 +148,7 @@ class HoursDaysWeeksMonthsTest {
       OnDate late = on("Fri 31 Dec 2027");
 
       for (Limit limit : List.of(hours(24), days(5), weeks(2), months(6), monthsAndAHalf(5))) {
-        assertFalse(count(limit, late).provisional(), limit.words());
+        assertFalse(count(limit, late).provisional(), limit.displayText());
       }
     }
   }
@@ -159,13 +159,13 @@ class HoursDaysWeeksMonthsTest {
 
     @Test
     void is_described_in_singular_or_plural() {
-      assertEquals("1 hour", hours(1).words());
-      assertEquals("1 working day", workingDays(1).words());
-      assertEquals("10 working days (the day of receipt is day 1)", day(10).words());
-      assertEquals("1,000 days", days(1000).words());
-      assertEquals("6 weeks", weeks(6).words());
-      assertEquals("1 month", months(1).words());
-      assertEquals("5 and a half months", monthsAndAHalf(5).words());
+      assertEquals("1 hour", hours(1).displayText());
+      assertEquals("1 working day", workingDays(1).displayText());
+      assertEquals("10 working days (the day of receipt is day 1)", day(10).displayText());
+      assertEquals("1,000 days", days(1000).displayText());
+      assertEquals("6 weeks", weeks(6).displayText());
+      assertEquals("1 month", months(1).displayText());
+      assertEquals("5 and a half months", monthsAndAHalf(5).displayText());
     }
 
     @ParameterizedTest

@@ -45,7 +45,7 @@ class KentDatesTest {
       assertEquals(
           "16 April 2026: working day 15, counting 25 March 2026 as day 1, not counting weekends,"
               + " 3 April 2026 (Good Friday) and 6 April 2026 (Easter Monday)",
-          count(day(15), received).words());
+          count(day(15), received).displayText());
     }
   }
 

@@ -28,7 +28,8 @@ class LimitExcludingMonthsTest {
     DeadlineCalculation eight = from(LocalDate.of(2026, 7, 10), new Weeks(8));
 
     assertEquals(LocalDate.of(2026, 10, 5), eight.day());
-    assertEquals("5 October 2026: 8 weeks after 10 July 2026, leaving out August", eight.words());
+    assertEquals(
+        "5 October 2026: 8 weeks after 10 July 2026, leaving out August", eight.displayText());
   }
 
   @Test

@@ -40,7 +40,7 @@ class MiltonKeynesDatesTest {
       assertEquals(
           "13 April 2026: 5 working days after 2 April 2026 (counted as day 0), not counting"
               + " weekends, 3 April 2026 (Good Friday) and 6 April 2026 (Easter Monday)",
-          notice.words());
+          notice.displayText());
     }
   }
 
@@ -109,7 +109,8 @@ class MiltonKeynesDatesTest {
     @Test
     void by_the_clock_so_a_weekend_does_not_stop_it() {
       assertEquals(at("Sat 7 Mar 2026 16:00").instant(), referral.lastMoment());
-      assertEquals("7 March 2026 at 4pm: 24 hours after 6 March 2026 at 4pm", referral.words());
+      assertEquals(
+          "7 March 2026 at 4pm: 24 hours after 6 March 2026 at 4pm", referral.displayText());
     }
 
     @Test

@@ -56,7 +56,7 @@ class MinimumGapTest {
 
       LocalDate first = rule.latestFirst(second, ENGLAND_AND_WALES);
 
-      String context = gap.words() + " before " + second;
+      String context = gap.displayText() + " before " + second;
       assertFalse(rule.tooSoon(new OnDate(first), new OnDate(second), ENGLAND_AND_WALES), context);
       assertTrue(
           rule.tooSoon(new OnDate(first.plusDays(1)), new OnDate(second), ENGLAND_AND_WALES),

@@ -41,9 +41,11 @@ class OfficeDaysCountTest {
     OnDate friday = new OnDate(LocalDate.of(2026, 12, 18));
     DeadlineCalculation due = BY_LAW.from(friday, OWN);
     assertEquals(LocalDate.of(2026, 12, 28), due.day());
-    assertTrue(due.words().contains("Christmas Day"), due.words());
-    assertFalse(due.words().contains("Training"), due.words());
-    assertTrue(due.words().contains("counting days on which the office is closed"), due.words());
+    assertTrue(due.displayText().contains("Christmas Day"), due.displayText());
+    assertFalse(due.displayText().contains("Training"), due.displayText());
+    assertTrue(
+        due.displayText().contains("counting days on which the office is closed"),
+        due.displayText());
   }
 
   @Test

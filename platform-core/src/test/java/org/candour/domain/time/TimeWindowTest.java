@@ -59,6 +59,7 @@ class TimeWindowTest {
   @Test
   void is_named_by_both_its_limits() {
     assertEquals(
-        "between 7 working days and 3 weeks", new TimeWindow(workingDays(7), weeks(3)).words());
+        "between 7 working days and 3 weeks",
+        new TimeWindow(workingDays(7), weeks(3)).displayText());
   }
 }

@@ -33,7 +33,7 @@ class WorkingDaysTest {
           "14 January 2026: 15 working days after 19 December 2025 (counted as day 0), not counting"
               + " weekends, 25 December 2025 (Christmas Day), 26 December 2025 (Boxing Day) and 1"
               + " January 2026 (New Year's Day)",
-          count(workingDays(15), on("Fri 19 Dec 2025")).words());
+          count(workingDays(15), on("Fri 19 Dec 2025")).displayText());
     }
 
     @Test
@@ -54,7 +54,8 @@ class WorkingDaysTest {
 
       assertEquals(day("Mon 6 Apr 2026"), sameDay.day());
       assertEquals(
-          "6 April 2026: 0 working days after 6 April 2026 (counted as day 0)", sameDay.words());
+          "6 April 2026: 0 working days after 6 April 2026 (counted as day 0)",
+          sameDay.displayText());
     }
 
     @Test
@@ -69,10 +70,10 @@ class WorkingDaysTest {
     void do_not_mention_a_weekend_that_was_not_skipped() {
       assertEquals(
           "5 March 2026: 1 working day after 4 March 2026 (counted as day 0)",
-          count(workingDays(1), on("Wed 4 Mar 2026")).words());
+          count(workingDays(1), on("Wed 4 Mar 2026")).displayText());
       assertEquals(
           "9 March 2026: 1 working day after 8 March 2026 (counted as day 0)",
-          count(workingDays(1), on("Sun 8 Mar 2026")).words());
+          count(workingDays(1), on("Sun 8 Mar 2026")).displayText());
     }
   }
 
@@ -86,7 +87,7 @@ class WorkingDaysTest {
       assertEquals(
           "10 March 2026: working day 2, counting 9 March 2026 as day 1 because 7 March 2026 is not"
               + " a working day, not counting weekends",
-          count(day(2), on("Sat 7 Mar 2026")).words());
+          count(day(2), on("Sat 7 Mar 2026")).displayText());
     }
 
     @Test
@@ -145,7 +146,7 @@ class WorkingDaysTest {
           "2 January 2026: 3 working days after 24 December 2025 (counted as day 0), not counting"
               + " weekends, 25 December 2025 (Christmas Day), 26 December 2025 (Boxing Day), 30"
               + " December 2025 (Offices closed) and 1 January 2026 (New Year's Day)",
-          limit.words());
+          limit.displayText());
     }
 
     @Test
@@ -168,7 +169,7 @@ class WorkingDaysTest {
           "5 January 2028: 5 working days after 29 December 2027 (counted as day 0), not"
               + " counting weekends. Provisional: bank holidays have only been published up to"
               + " 31 December 2027, so this date may change",
-          limit.words());
+          limit.displayText());
     }
 
     @Test

@@ -141,14 +141,14 @@ public class CaseVisibilityFilterTest {
           said.by(PeopleFixtures.INSPECTOR)
               .isRefused(CaseScenario.attaches("council-view", Optional.empty()))
               .get(0)
-              .says());
+              .message());
     }
 
     @Test
     void nor_what_corrects_it() {
       CaseScenario corrected =
           said.by(PeopleFixtures.DIRECTOR)
-              .does(CaseScenario.corrects(said.last().place(), "places", new Value.Whole(4)));
+              .does(CaseScenario.corrects(said.last().sequence(), "places", new Value.Whole(4)));
 
       assertEquals(
           said.caseFile().journal().size() - 1,
@@ -197,7 +197,7 @@ public class CaseVisibilityFilterTest {
           List.of(
               "“council-view” will be shown to you when both it and “police-view” have"
                   + " been recorded."),
-          police.unseen().stream().map(u -> u.why().says()).toList());
+          police.unseen().stream().map(u -> u.why().message()).toList());
       assertEquals("NS-V-01", police.unseen().get(0).why().rule().orElseThrow().id().value());
     }
 

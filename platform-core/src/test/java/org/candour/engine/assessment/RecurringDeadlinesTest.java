@@ -72,7 +72,7 @@ class RecurringDeadlinesTest {
       assertEquals(
           "2 April 2026: 1 month after 2 March 2026. Due every month, from: the referral was"
               + " received.",
-          due.says());
+          due.message());
     }
 
     @Test
@@ -81,7 +81,7 @@ class RecurringDeadlinesTest {
           monthly.on("Wed 1 Apr 2026 9:00").by(PeopleFixtures.DIRECTOR).does(done("meeting"));
 
       assertEquals(List.of("OPEN 2026-05-02"), states(met.assessment()));
-      assertTrue(met.due("meeting", "NS-D-02").says().startsWith("Up to date. Next due: 2 May"));
+      assertTrue(met.due("meeting", "NS-D-02").message().startsWith("Up to date. Next due: 2 May"));
       assertEquals(List.of(), met.flagged(EntryFlag.Kind.LATE));
     }
 

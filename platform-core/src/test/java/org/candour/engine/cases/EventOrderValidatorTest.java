@@ -88,10 +88,10 @@ class EventOrderValidatorTest {
 
   @Nested
   class A_correction {
-    private List<String> refused(CaseScenario story, long place, String time) {
+    private List<String> refused(CaseScenario story, long sequence, String time) {
       Value when = new Value.Moment(at(time));
       return CaseScenario.messages(
-          story.by(PeopleFixtures.MANAGER).isRefused(corrects(place, Corrected.HAPPENED, when)));
+          story.by(PeopleFixtures.MANAGER).isRefused(corrects(sequence, Corrected.HAPPENED, when)));
     }
 
     @Test
@@ -100,7 +100,8 @@ class EventOrderValidatorTest {
           List.of(
               "“What happens next” cannot be before the referral, which was on 2 March"
                   + " 2026 at 9am. You entered 1 January 1901 at 9am."),
-          refused(decided, decided.step("what-next").place().orElseThrow(), "Tue 1 Jan 1901 9:00"));
+          refused(
+              decided, decided.step("what-next").sequence().orElseThrow(), "Tue 1 Jan 1901 9:00"));
     }
 
     @Test

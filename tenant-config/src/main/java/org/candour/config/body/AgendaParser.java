@@ -37,7 +37,7 @@ final class AgendaParser {
   }
 
   private AgendaItem item(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     Optional<String> open = section.optionalText("public").map(YamlNode.Text::text);
     boolean exempt = open.equals(Optional.of("no"));
 

@@ -80,7 +80,7 @@ public final class BodyParser {
   }
 
   private BusinessRules business(YamlSection section, YamlSection body) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     QuorumParser quorum = new QuorumParser(context);
     VotingParser voting = voting(body);
     return new BusinessRules(
@@ -119,7 +119,7 @@ public final class BodyParser {
       context
           .frameworkErrors()
           .add(
-              places.get().place(),
+              places.get().location(),
               Kind.BAD_VALUE,
               places.get().text(),
               "a whole number from 1 to 99");

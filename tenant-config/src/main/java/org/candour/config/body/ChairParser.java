@@ -160,7 +160,7 @@ final class ChairParser {
       context
           .frameworkErrors()
           .add(
-              text.place(),
+              text.location(),
               Kind.BAD_VALUE,
               text.text(),
               "a number of years or months, such as 1 year");

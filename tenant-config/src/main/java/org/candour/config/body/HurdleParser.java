@@ -53,7 +53,7 @@ final class HurdleParser {
 
   private String seat(String id, YamlNode.Text at) {
     if (!seats.contains(id)) {
-      context.names().reportUnresolved("seat", new YamlNode.Text(at.place(), id), seats);
+      context.names().reportUnresolved("seat", new YamlNode.Text(at.location(), id), seats);
     }
     return id;
   }
@@ -62,7 +62,7 @@ final class HurdleParser {
     if (!text.text().matches("0|[1-9][0-9]{0,3}")) {
       context
           .frameworkErrors()
-          .add(text.place(), Kind.BAD_VALUE, text.text(), "a whole number from 0 to 9999");
+          .add(text.location(), Kind.BAD_VALUE, text.text(), "a whole number from 0 to 9999");
       return 1;
     }
     return Integer.parseInt(text.text());

@@ -55,7 +55,7 @@ final class QuorumParser {
       if (!text.text().equals("not set")) {
         context
             .frameworkErrors()
-            .add(text.place(), Kind.BAD_VALUE, text.text(), "a quorum, or “not set”");
+            .add(text.location(), Kind.BAD_VALUE, text.text(), "a quorum, or “not set”");
       }
       return recommended.map(this::recommendation).orElse(QuorumNotSet.silent());
     }
@@ -156,7 +156,11 @@ final class QuorumParser {
             text ->
                 context
                     .frameworkErrors()
-                    .add(text.place(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3"));
+                    .add(
+                        text.location(),
+                        Kind.BAD_VALUE,
+                        text.text(),
+                        "a share such as half or 2/3"));
     return bar;
   }
 
@@ -201,7 +205,7 @@ final class QuorumParser {
     }
     context
         .frameworkErrors()
-        .add(text.place(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3");
+        .add(text.location(), Kind.BAD_VALUE, text.text(), "a share such as half or 2/3");
     return Optional.empty();
   }
 
@@ -210,7 +214,7 @@ final class QuorumParser {
       context
           .frameworkErrors()
           .add(
-              text.place(),
+              text.location(),
               Kind.BAD_VALUE,
               text.text(),
               "a whole number from 1 to 99, or a share such as half or 2/3");

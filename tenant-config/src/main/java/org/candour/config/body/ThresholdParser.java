@@ -27,7 +27,7 @@ final class ThresholdParser {
     if (more.isPresent() && least.isPresent()) {
       context
           .frameworkErrors()
-          .add(least.get().place(), Kind.BAD_VALUE, "at least", "needed with “more than”");
+          .add(least.get().location(), Kind.BAD_VALUE, "at least", "needed with “more than”");
     }
     return more.or(() -> least)
         .flatMap(text -> of(text, more.isPresent()))
@@ -50,7 +50,7 @@ final class ThresholdParser {
       context
           .frameworkErrors()
           .add(
-              text.place(),
+              text.location(),
               Kind.BAD_VALUE,
               text.text(),
               "a whole number, or a share such as half or 2/3");

@@ -69,7 +69,8 @@ final class VotingParser {
             t ->
                 context
                     .frameworkErrors()
-                    .add(t.place(), Kind.BAD_VALUE, t.text(), "a way of deciding, or “not set”"));
+                    .add(
+                        t.location(), Kind.BAD_VALUE, t.text(), "a way of deciding, or “not set”"));
     return new VotingNotSet(recommended, adopted);
   }
 
@@ -89,8 +90,8 @@ final class VotingParser {
       return new HurdleParser(context, seats).hurdles(section, voters);
     }
     Optional<YamlNode.Text> way = section.required("way").flatMap(section::text);
-    String words = way.map(YamlNode.Text::text).orElse(AGREEMENT);
-    Optional<Voting> known = Optional.ofNullable(method(words, voters));
+    String text = way.map(YamlNode.Text::text).orElse(AGREEMENT);
+    Optional<Voting> known = Optional.ofNullable(method(text, voters));
     if (known.isEmpty()) {
       way.ifPresent(this::reportUnknownMethod);
     }
@@ -98,13 +99,13 @@ final class VotingParser {
         .node("casting vote")
         .map(
             casting ->
-                casting(casting, known.isPresent() && way.isPresent() ? words : VOTING, voters))
+                casting(casting, known.isPresent() && way.isPresent() ? text : VOTING, voters))
         .or(() -> known)
         .orElseGet(() -> new Unanimity(voters));
   }
 
-  private static @Nullable Voting method(String words, Electorate voters) {
-    return switch (words) {
+  private static @Nullable Voting method(String text, Electorate voters) {
+    return switch (text) {
       case AGREEMENT -> new Unanimity(voters);
       case VOTING -> new Majority(voters, Majority.Among.VOTING);
       case "majority of those present" -> new Majority(voters, Majority.Among.PRESENT);
@@ -130,7 +131,7 @@ final class VotingParser {
       context
           .frameworkErrors()
           .add(
-              node.place(),
+              node.location(),
               Kind.BAD_VALUE,
               "casting vote",
               "valid for this way of deciding: “" + VOTING + "”");
@@ -163,7 +164,7 @@ final class VotingParser {
     context
         .frameworkErrors()
         .add(
-            way.place(),
+            way.location(),
             Kind.NOT_ONE_OF,
             way.text(),
             "agreement of all present, majority of those voting, majority of those present,"

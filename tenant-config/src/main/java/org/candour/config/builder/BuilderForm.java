@@ -160,7 +160,7 @@ public abstract class BuilderForm {
     FormErrorFormatter formatter = FormErrorFormatter.of(text, policy.yaml());
     EditablePolicy changed = EditablePolicy.of(text).orElse(policy);
     return now.stream()
-        .filter(error -> before.isEmpty() || (error.place().path() + ".").startsWith(path + "."))
+        .filter(error -> before.isEmpty() || (error.location().path() + ".").startsWith(path + "."))
         .filter(
             error ->
                 before.stream()
@@ -170,7 +170,7 @@ public abstract class BuilderForm {
                                 && old.arguments().equals(error.arguments())))
         .map(
             error ->
-                Sentence.withFullStop(changed.breadcrumb(error.place().path()))
+                Sentence.withFullStop(changed.breadcrumb(error.location().path()))
                     + " "
                     + formatter.line(error))
         .distinct()

@@ -148,10 +148,11 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
     List<PolicyFormOption> questions = Input.optionsOf(NEW_QUESTION, "A new question");
     questionLists(root.at(reviewPath()))
         .forEach(
-            asks ->
-                asks.keys().stream()
-                    .filter(key -> asks.get(key).text("takes").equals("date"))
-                    .forEach(key -> questions.addAll(Input.optionsOf(key, asks.nameOf(key)))));
+            askedQuestions ->
+                askedQuestions.keys().stream()
+                    .filter(key -> askedQuestions.get(key).text("takes").equals("date"))
+                    .forEach(
+                        key -> questions.addAll(Input.optionsOf(key, askedQuestions.nameOf(key)))));
     return questions;
   }
 
@@ -329,9 +330,9 @@ record DeadlineInputs(EditablePolicy policy, Node root, String stepsPath, String
     String chosen = entries.required("answer", "Select the question that gives the date");
     if (!chosen.equals(NEW_QUESTION)) {
       questionLists(document.root().at(reviewPath()))
-          .filter(asks -> asks.get(chosen).has("takes"))
+          .filter(questions -> questions.get(chosen).has("takes"))
           .toList()
-          .forEach(asks -> asks.get(chosen).set("personal", "no"));
+          .forEach(questions -> questions.get(chosen).set("personal", "no"));
       return chosen;
     }
     String where = entries.required("answer-at", "Select where the question is asked");

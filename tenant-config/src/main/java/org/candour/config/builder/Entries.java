@@ -151,10 +151,10 @@ final class Entries {
   }
 
   /** Returns a whole number, which may have been typed in words. */
-  String count(String field, int most) {
+  String count(String field, int maximum) {
     String number = InformalInputNormaliser.normaliseCount(text(field));
-    if (!number.matches("[1-9]\\d{0,3}") || Integer.parseInt(number) > most) {
-      reject(field, "Enter a whole number from 1 to " + most);
+    if (!number.matches("[1-9]\\d{0,3}") || Integer.parseInt(number) > maximum) {
+      reject(field, "Enter a whole number from 1 to " + maximum);
     }
     return number;
   }

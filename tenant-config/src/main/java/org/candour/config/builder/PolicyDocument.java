@@ -62,10 +62,10 @@ final class PolicyDocument {
   }
 
   /** Defines a new rule of the partnership's own in a section. */
-  void defineRule(Node section, String says, String cites, String level) {
+  void defineRule(Node section, String message, String cites, String level) {
     String id = PolicyIdGenerator.rule(RuleDefaults.OWN_SERIES, ruleIds);
     ruleIds.add(id);
-    section.set("rule", id).set("says", says).set("cites", cites).set("level", level);
+    section.set("rule", id).set("says", message).set("cites", cites).set("level", level);
   }
 
   /** Updates a rule's wording if it is still the one that the editor proposed. */

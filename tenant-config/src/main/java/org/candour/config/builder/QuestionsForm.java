@@ -35,14 +35,14 @@ final class QuestionsForm extends BuilderForm {
 
   private final String path;
   private final Node form;
-  private final Node asks;
+  private final Node askedQuestions;
 
   /** Creates the builder for the referral or step at a path. */
   QuestionsForm(EditablePolicy policy, String path) {
     super(policy);
     this.path = path;
     this.form = root.at(path);
-    this.asks = form.get("asks");
+    this.askedQuestions = form.get("asks");
   }
 
   /** Makes a question required, which in the policy means giving it a rule. */
@@ -66,11 +66,11 @@ final class QuestionsForm extends BuilderForm {
   }
 
   private List<String> questions() {
-    return asks.keys().stream().filter(id -> !form.texts("facts").contains(id)).toList();
+    return askedQuestions.keys().stream().filter(id -> !form.texts("facts").contains(id)).toList();
   }
 
   private boolean isDetail(String id) {
-    return root.get("facts").has(id) && !asks.get(id).has("name");
+    return root.get("facts").has(id) && !askedQuestions.get(id).has("name");
   }
 
   @Override
@@ -87,10 +87,12 @@ final class QuestionsForm extends BuilderForm {
   void fill(FormValues values) {
     details()
         .forEach(
-            id -> values.tick(Entries.row(DETAIL, id).field("required"), asks.get(id).has("rule")));
+            id ->
+                values.tick(
+                    Entries.row(DETAIL, id).field("required"), askedQuestions.get(id).has("rule")));
     values.tick("details-required", true);
     for (String id : questions()) {
-      Node question = asks.get(id);
+      Node question = askedQuestions.get(id);
       Node answers = question.get(CHOICE);
       RowKey row = Entries.row(LIST, id);
       values.put(row.field("name"), question.text("name"));
@@ -185,7 +187,7 @@ final class QuestionsForm extends BuilderForm {
     }
     List<PolicyFormOption> others =
         options(path, "facts").stream()
-            .filter(fact -> !details().contains(fact.value()) && !asks.has(fact.value()))
+            .filter(fact -> !details().contains(fact.value()) && !askedQuestions.has(fact.value()))
             .toList();
     return new InputGroup(
         "details",

@@ -56,20 +56,20 @@ record SourceInputs(EditablePolicy policy) {
   /** Defines a new item's main rule, with the user's wording and enforcement if they gave any. */
   void defineMainRule(
       Entries entries, PolicyDocument document, Node section, String proposed, String usual) {
-    String says = entries.sentence(RuleForm.SAYS);
+    String message = entries.sentence(RuleForm.SAYS);
     String level = entries.text(RuleForm.LEVEL);
     defineRule(
         entries,
         document,
         section,
-        says.isEmpty() ? proposed : says,
+        message.isEmpty() ? proposed : message,
         level.isEmpty() ? usual : level);
   }
 
   void defineRule(
-      Entries entries, PolicyDocument document, Node section, String says, String level) {
+      Entries entries, PolicyDocument document, Node section, String message, String level) {
     NewSourceDocument added = new NewSourceDocument(policy, entries.submission());
-    added.validate().forEach(error -> entries.reject(error.name(), error.says()));
+    added.validate().forEach(error -> entries.reject(error.name(), error.message()));
     entries.required(RuleForm.DOCUMENT, "Select the source document");
     String key = added.withDocumentKey().text(RuleForm.DOCUMENT);
     Node documents = document.open("documents");
@@ -77,6 +77,6 @@ record SourceInputs(EditablePolicy policy) {
       documents.set(key, entries.text(NewSourceDocument.NAME));
     }
     String part = entries.sentence(RuleForm.SECTION);
-    document.defineRule(section, says, part.isEmpty() ? key : key + ", " + part, level);
+    document.defineRule(section, message, part.isEmpty() ? key : key + ", " + part, level);
   }
 }

@@ -38,7 +38,7 @@ final class CharsetDetectingDecoder {
     if (validUtf8) {
       return Optional.of(out.flip().toString().replaceFirst("^\uFEFF", ""));
     }
-    SourceLocation bad = place(in.position());
+    SourceLocation bad = location(in.position());
     if (isWindows1252()) {
       errors.add(bad, Kind.OLD_WINDOWS);
       return Optional.of(new String(bytes, WINDOWS));
@@ -104,7 +104,7 @@ final class CharsetDetectingDecoder {
     return more > 0;
   }
 
-  private SourceLocation place(int at) {
+  private SourceLocation location(int at) {
     int line = 1;
     int column = 1;
     for (int i = 0; i < at; i++) {

@@ -160,9 +160,9 @@ record LocalPolicyCommands(PrintStream to) {
     to.println(
         file
             + ":"
-            + error.place().line()
+            + error.location().line()
             + ":"
-            + error.place().column()
+            + error.location().column()
             + ": "
             + kind
             + error.message()

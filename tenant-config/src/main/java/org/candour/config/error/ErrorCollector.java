@@ -58,13 +58,13 @@ public final class ErrorCollector {
     others.found.forEach(
         frameworkError ->
             add(
-                frameworkError.place(),
+                frameworkError.location(),
                 frameworkError.kind(),
                 frameworkError.arguments().toArray(String[]::new)));
     others.warnings.forEach(
         frameworkError ->
             add(
-                frameworkError.place(),
+                frameworkError.location(),
                 frameworkError.kind(),
                 frameworkError.arguments().toArray(String[]::new)));
     truncated |= others.truncated;
@@ -84,7 +84,7 @@ public final class ErrorCollector {
     for (Set<FrameworkError> errors : List.of(found, warnings)) {
       for (FrameworkError error : errors) {
         long arguments = error.arguments().stream().mapToLong(String::length).sum();
-        bytes += OVERHEAD_BYTES + 2 * (error.place().path().length() + arguments);
+        bytes += OVERHEAD_BYTES + 2 * (error.location().path().length() + arguments);
       }
     }
     return bytes;
@@ -119,8 +119,8 @@ public final class ErrorCollector {
   private static List<FrameworkError> inOrder(Set<FrameworkError> frameworkErrors) {
     List<FrameworkError> all = new ArrayList<>(frameworkErrors);
     all.sort(
-        Comparator.comparingInt((FrameworkError d) -> d.place().line())
-            .thenComparingInt(d -> d.place().column()));
+        Comparator.comparingInt((FrameworkError d) -> d.location().line())
+            .thenComparingInt(d -> d.location().column()));
     return all;
   }
 }

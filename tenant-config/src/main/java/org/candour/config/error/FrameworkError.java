@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param arguments the message arguments, in the order that the kind's message uses them
  */
-public record FrameworkError(SourceLocation place, Kind kind, List<String> arguments) {
+public record FrameworkError(SourceLocation location, Kind kind, List<String> arguments) {
   public FrameworkError {
     arguments = List.copyOf(arguments);
   }
@@ -25,11 +25,11 @@ public record FrameworkError(SourceLocation place, Kind kind, List<String> argum
 
   /** Returns the location, message and fix on one line, for a log or a list. */
   public String describe() {
-    String path = place.path().isEmpty() ? "" : place.path() + ": ";
+    String path = location.path().isEmpty() ? "" : location.path() + ": ";
     return "line "
-        + place.line()
+        + location.line()
         + ", column "
-        + place.column()
+        + location.column()
         + ": "
         + path
         + message()

@@ -62,11 +62,11 @@ public enum SyntaxErrorKind {
       "This line contains a character that cannot be read (%1)", "Remove it, or retype the line"),
   OTHER("The document cannot be read from this point: %1", "Check this line and the one above it");
 
-  private final String says;
+  private final String text;
   private final String remedy;
 
-  SyntaxErrorKind(String says, String remedy) {
-    this.says = says;
+  SyntaxErrorKind(String message, String remedy) {
+    this.text = message;
     this.remedy = remedy;
   }
 
@@ -75,14 +75,14 @@ public enum SyntaxErrorKind {
   }
 
   String message(FrameworkError error) {
-    return interpolate(says, error);
+    return interpolate(text, error);
   }
 
   String suggestedFix(FrameworkError error) {
     return interpolate(remedy, error);
   }
 
-  private static String interpolate(String words, FrameworkError error) {
-    return words.replace("%1", error.argument(1)).replace("%2", error.argument(2)) + ".";
+  private static String interpolate(String text, FrameworkError error) {
+    return text.replace("%1", error.argument(1)).replace("%2", error.argument(2)) + ".";
   }
 }

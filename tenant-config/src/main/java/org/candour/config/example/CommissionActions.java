@@ -35,7 +35,7 @@ final class CommissionActions {
     if (section.has("candidate")) {
       Optional<Step.Obligation> step = readers.review(review).flatMap(ReviewType::appointingStep);
       Map<String, Field> fields =
-          ExampleParseContext.fields(step.map(Step::asks).orElse(List.of()));
+          ExampleParseContext.fields(step.map(Step::questions).orElse(List.of()));
       List<String> answers =
           step.stream().flatMap(duty -> duty.answers().stream()).map(Option::id).toList();
       return Optional.of(

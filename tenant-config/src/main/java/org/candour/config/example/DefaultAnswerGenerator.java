@@ -18,9 +18,10 @@ import org.candour.domain.time.OnDate;
 record DefaultAnswerGenerator(Facts facts, LocalDate today) {
   private static final int YEARS_PUBLIC = 10;
 
-  Map<String, Value> of(List<PathwayQuestion> asks, String option, ExampleCommand.Answers answers) {
+  Map<String, Value> of(
+      List<PathwayQuestion> questions, String option, ExampleCommand.Answers answers) {
     Map<String, Value> all = new HashMap<>(answers.given());
-    for (PathwayQuestion question : asks) {
+    for (PathwayQuestion question : questions) {
       String id = question.field().id();
       if (question.rule().isPresent()
           && !question.isDocument()

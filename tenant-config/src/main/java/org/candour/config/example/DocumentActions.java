@@ -127,7 +127,7 @@ final class DocumentActions {
                     new CommentEvent.CommentAnswered(
                         runner.review(action),
                         document.id(),
-                        comment.entry().place(),
+                        comment.entry().sequence(),
                         true,
                         Map.of()))
             .toList();

@@ -20,7 +20,7 @@ import org.candour.domain.criteria.Value;
 public record Example(
     String id,
     String name,
-    SourceLocation place,
+    SourceLocation location,
     Set<String> rules,
     Optional<String> from,
     List<Appointment> people,

@@ -18,7 +18,7 @@ import org.candour.domain.time.EventTime;
  * @param officeClosed the partnership's own non-working days that apply from this action on
  */
 record ExampleAction(
-    SourceLocation place,
+    SourceLocation location,
     Optional<Instant> at,
     Optional<String> by,
     Optional<EventTime> happened,
@@ -28,13 +28,13 @@ record ExampleAction(
     Set<LocalDate> officeClosed) {
   /** Creates an action that closes the office on no further days. */
   ExampleAction(
-      SourceLocation place,
+      SourceLocation location,
       Optional<Instant> at,
       Optional<String> by,
       Optional<EventTime> happened,
       Optional<String> why,
       Optional<String> review,
       ExampleCommand command) {
-    this(place, at, by, happened, why, review, command, Set.of());
+    this(location, at, by, happened, why, review, command, Set.of());
   }
 }

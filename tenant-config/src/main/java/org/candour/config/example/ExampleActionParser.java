@@ -63,7 +63,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
         readers.optionalReference(
             section, "review", "review", readers.framework().reviews().keySet());
     return new ExampleAction(
-        section.place(),
+        section.location(),
         readers.moment(section, "at"),
         section.optionalText("by").map(YamlNode.Text::text),
         readers.time(section, "happened", ExampleDateParser::when),
@@ -87,7 +87,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     if (section.has("appoint")) {
       return new ExampleCommand.Appoint(
           new ExampleAppointmentParser(readers).of(section.text("appoint"), section),
-          readers.values(section, "answers", readers.framework().appointmentAsks()));
+          readers.values(section, "answers", readers.framework().appointmentQuestions()));
     }
     if (section.has("meet")) {
       String body = readers.requiredReference(section, "meet", "body", bodies());
@@ -104,7 +104,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           readers.optionalReference(section, "answer", "answer", answers(step)),
           readers.optionalReference(
               section, "agency", "agency", readers.framework().agencies().keySet()),
-          answers(section, asks(step)));
+          answers(section, questions(step)));
     }
     if (section.has("decide")) {
       Optional<Step> step = step(section, "decide", review);
@@ -112,7 +112,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           id(step),
           readers.requiredReference(section, "option", "option", options(step)),
           optionalMeeting(section),
-          answers(section, asks(step)));
+          answers(section, questions(step)));
     }
     if (section.has("endorse")) {
       Optional<Step> step = step(section, "endorse", review);
@@ -120,7 +120,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           id(step),
           readers.requiredReference(section, "outcome", "outcome", outcomes(step)),
           optionalMeeting(section),
-          answers(section, asks(step)));
+          answers(section, questions(step)));
     }
     return others(section, review);
   }
@@ -132,7 +132,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
           id(step),
           readers.requiredReference(section, "option", "option", options(step)),
           optionalMeeting(section),
-          answers(section, asks(step)));
+          answers(section, questions(step)));
     }
     if (section.has("escalate")) {
       return new ExampleCommand.Escalate(
@@ -180,23 +180,24 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     String type =
         readers.requiredReference(
             section, "refer", "review", readers.framework().reviews().keySet());
-    List<PathwayQuestion> asks =
+    List<PathwayQuestion> questions =
         readers
             .review(Optional.of(type))
             .map(ReviewType::referral)
-            .map(ReviewType.Referral::asks)
+            .map(ReviewType.Referral::questions)
             .orElse(List.of());
     return new ExampleCommand.Refer(
         type,
         readers.optionalReference(
             section, "agency", "agency", readers.framework().agencies().keySet()),
-        answers(section, asks));
+        answers(section, questions));
   }
 
-  private ExampleCommand.Answers answers(YamlSection section, List<PathwayQuestion> asks) {
+  private ExampleCommand.Answers answers(YamlSection section, List<PathwayQuestion> questions) {
     return new ExampleCommand.Answers(
-        readers.values(section, "answers", ExampleParseContext.fields(asks)),
-        readers.set(section, "without", "question", ExampleParseContext.fields(asks).keySet()));
+        readers.values(section, "answers", ExampleParseContext.fields(questions)),
+        readers.set(
+            section, "without", "question", ExampleParseContext.fields(questions).keySet()));
   }
 
   private Optional<ExampleCommand.Meeting> optionalMeeting(YamlSection section) {
@@ -226,7 +227,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
                 readers
                     .frameworkErrors()
                     .add(
-                        t.place(),
+                        t.location(),
                         Kind.NOT_ONE_OF,
                         t.text(),
                         String.join(", ", new TreeSet<>(BALLOTS.keySet())),
@@ -258,7 +259,7 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
               readers
                   .frameworkErrors()
                   .add(
-                      t.place(),
+                      t.location(),
                       Kind.NOT_ONE_OF,
                       t.text(),
                       String.join(", ", PARTS.keySet()),
@@ -284,8 +285,8 @@ record ExampleActionParser(ExampleParseContext readers, Optional<String> default
     return step.map(Step::id).orElse("");
   }
 
-  private static List<PathwayQuestion> asks(Optional<Step> step) {
-    return step.map(Step::asks).orElse(List.of());
+  private static List<PathwayQuestion> questions(Optional<Step> step) {
+    return step.map(Step::questions).orElse(List.of());
   }
 
   private static List<String> answers(Optional<Step> step) {

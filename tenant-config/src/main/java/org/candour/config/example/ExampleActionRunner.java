@@ -218,11 +218,11 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     ReviewType type =
         Optional.ofNullable(run.framework().reviews().get(refer.type()))
             .orElseThrow(() -> new InvalidExampleException("There is no such review."));
-    List<JournalEvent> what = new ArrayList<>();
+    List<JournalEvent> events = new ArrayList<>();
     if (!run.isCaseOpened()) {
-      what.add(new ReviewEvent.CaseOpened("EX-2026-0001"));
+      events.add(new ReviewEvent.CaseOpened("EX-2026-0001"));
       if (type.matter().isEmpty() || !example.facts().values().isEmpty()) {
-        what.add(new ReviewEvent.FactsRecorded(example.facts()));
+        events.add(new ReviewEvent.FactsRecorded(example.facts()));
       }
     }
     String by = action.by().orElseGet(() -> referrer(type));
@@ -233,14 +233,14 @@ record ExampleActionRunner(ExampleRun run, Example example) {
             .orElseGet(() -> run.framework().agencies().keySet().iterator().next());
     org.candour.domain.criteria.Facts facts =
         run.isCaseOpened() ? run.facts() : new org.candour.domain.criteria.Facts(example.facts());
-    what.add(
+    events.add(
         new ReviewEvent.ReviewOpened(
             run.review(refer.type()),
             refer.type(),
             agency,
             new DefaultAnswerGenerator(facts, run.today())
-                .of(type.referral().asks(), "", refer.answers())));
-    return submit(action, by, what);
+                .of(type.referral().questions(), "", refer.answers())));
+    return submit(action, by, events);
   }
 
   private String referrer(ReviewType type) {
@@ -322,7 +322,7 @@ record ExampleActionRunner(ExampleRun run, Example example) {
       String outcome,
       Optional<String> agency,
       ExampleCommand.Answers answers) {
-    if (step.asks().stream().anyMatch(PathwayQuestion::isDocument)) {
+    if (step.questions().stream().anyMatch(PathwayQuestion::isDocument)) {
       new ExampleDocuments(run, action, type(action)).supply(step, outcome, agency, answers);
     }
   }
@@ -369,11 +369,11 @@ record ExampleActionRunner(ExampleRun run, Example example) {
   }
 
   Map<String, Value> withDefaultAnswers(Step step, String option, ExampleCommand.Answers answers) {
-    List<PathwayQuestion> asks = step.asks();
+    List<PathwayQuestion> questions = step.questions();
     Map<String, Value> all =
-        new DefaultAnswerGenerator(run.facts(), run.today()).of(asks, option, answers);
+        new DefaultAnswerGenerator(run.facts(), run.today()).of(questions, option, answers);
     Set<String> asked = new HashSet<>();
-    asks.forEach(question -> asked.add(question.field().id()));
+    questions.forEach(question -> asked.add(question.field().id()));
     all.keySet().retainAll(asked);
     return all;
   }
@@ -382,8 +382,8 @@ record ExampleActionRunner(ExampleRun run, Example example) {
     return submit(action, defaultActor, List.of(event));
   }
 
-  private EngineReply submit(ExampleAction action, String defaultActor, List<JournalEvent> what) {
-    Ruling ruling = run.submit(action, action.by().orElse(defaultActor), what);
+  private EngineReply submit(ExampleAction action, String defaultActor, List<JournalEvent> events) {
+    Ruling ruling = run.submit(action, action.by().orElse(defaultActor), events);
     return EngineReply.of(ruling);
   }
 }

@@ -85,7 +85,7 @@ record ExampleAnswerParser(ExampleParseContext readers, YamlSection section) {
   }
 
   private Optional<Value> reportInvalid(YamlNode node, String what, Field field) {
-    readers.frameworkErrors().add(node.place(), Kind.NO_ANSWER_TO_IT, what, field.label());
+    readers.frameworkErrors().add(node.location(), Kind.NO_ANSWER_TO_IT, what, field.label());
     return Optional.empty();
   }
 

@@ -22,7 +22,7 @@ record ExampleDocuments(ExampleRun run, ExampleAction action, String type) {
    * Attaches each document that a step requires, unless it has one or the example leaves it out.
    */
   void supply(Step step, String outcome, Optional<String> agency, ExampleCommand.Answers answers) {
-    for (PathwayQuestion question : step.asks()) {
+    for (PathwayQuestion question : step.questions()) {
       String id = question.field().id();
       if (question.isDocument()
           && question.rule().isPresent()
@@ -57,7 +57,7 @@ record ExampleDocuments(ExampleRun run, ExampleAction action, String type) {
             Optional.of(FileEvent.VersionOf.next(id)));
     ExampleAction now =
         new ExampleAction(
-            action.place(),
+            action.location(),
             action.at(),
             action.by(),
             Optional.empty(),

@@ -37,7 +37,7 @@ import java.util.Set;
  * @param opensFor people who have access to the case
  * @param closedTo people who have no access
  * @param toDeclare by person: the declarations still required before they can see anything
- * @param says phrases that the response must contain
+ * @param sentences phrases that the response must contain
  */
 record ExampleExpectations(
     Optional<Set<String>> refused,
@@ -67,4 +67,4 @@ record ExampleExpectations(
     Set<String> opensFor,
     Set<String> closedTo,
     Map<String, Set<String>> toDeclare,
-    List<String> says) {}
+    List<String> sentences) {}

@@ -186,14 +186,14 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
 
   private long count(Class<? extends JournalEvent> kind) {
     return run().caseFile().journal().stream()
-        .filter(entry -> kind.isInstance(entry.what()))
+        .filter(entry -> kind.isInstance(entry.event()))
         .count();
   }
 
   void submit(JournalEvent event) {
     ExampleAction now =
         new ExampleAction(
-            action.place(),
+            action.location(),
             action.at(),
             Optional.empty(),
             Optional.empty(),
@@ -203,7 +203,7 @@ record ExampleLists(ExampleActionRunner runner, ExampleAction action) {
     if (run().submit(now, run().businessUnitMember(), List.of(event))
         instanceof Ruling.Refused refused) {
       throw new InvalidExampleException(
-          "An item could not be added: " + refused.reasons().get(0).says());
+          "An item could not be added: " + refused.reasons().get(0).message());
     }
   }
 }

@@ -49,29 +49,31 @@ record ExampleMeetingRunner(ExampleRun run) {
     Constitution constitution = constitution(body);
     ExampleCommand.Meeting meeting = withChair(called, constitution);
     String id = "meeting-" + (run.meetings() + 1);
-    List<JournalEvent> what = new ArrayList<>();
-    what.add(
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(
         new MeetingEvent.MeetingCalled(
             id, action.happened().orElse(new AtInstant(run.now())), MeetingMode.IN_ROOM));
-    what.add(new AgendaEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
-    meeting.present().forEach((who, part) -> what.add(arrival(id, who, part, constitution)));
+    events.add(
+        new AgendaEvent.ItemListed(id, id + "-item", ExampleRun.CASE, of.review(), of.step()));
+    meeting.present().forEach((who, part) -> events.add(arrival(id, who, part, constitution)));
     meeting
         .chair()
         .filter(who -> !who.equals(NO_CHAIR))
-        .ifPresent(who -> what.add(new AttendanceEvent.ChairTaken(id, person(who))));
+        .ifPresent(who -> events.add(new AttendanceEvent.ChairTaken(id, person(who))));
     meeting
         .interests()
-        .forEach(who -> what.add(new AgendaEvent.InterestDeclared(id, id + "-item", person(who))));
+        .forEach(
+            who -> events.add(new AgendaEvent.InterestDeclared(id, id + "-item", person(who))));
     ExampleAction asTeam =
         new ExampleAction(
-            action.place(),
+            action.location(),
             Optional.empty(),
             Optional.empty(),
             action.happened(),
             Optional.empty(),
             Optional.empty(),
             action.command());
-    Ruling met = run.submitToBody(body, asTeam, run.businessUnitMember(), what);
+    Ruling met = run.submitToBody(body, asTeam, run.businessUnitMember(), events);
     if (met instanceof Ruling.Refused) {
       return EngineReply.of(met);
     }
@@ -193,7 +195,7 @@ record ExampleMeetingRunner(ExampleRun run) {
         : chairing.stream()
             .findFirst()
             .flatMap(chair::refusal)
-            .map(says -> Reason.integrity("chair", says));
+            .map(message -> Reason.integrity("chair", message));
   }
 
   private Poll poll(

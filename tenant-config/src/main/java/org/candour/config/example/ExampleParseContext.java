@@ -28,7 +28,7 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
   String checkReference(String what, YamlNode.Text id, Collection<String> ids) {
     if (!ids.contains(id.text())) {
       frameworkErrors.add(
-          id.place(), Kind.DANGLING, what, id.text(), frameworkErrors.nearest(id.text(), ids));
+          id.location(), Kind.DANGLING, what, id.text(), frameworkErrors.nearest(id.text(), ids));
     }
     return id.text();
   }
@@ -105,7 +105,7 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
     Optional<T> time = text.flatMap(t -> how.apply(t.text()));
     if (text.isPresent() && time.isEmpty()) {
       frameworkErrors.add(
-          text.get().place(),
+          text.get().location(),
           Kind.BAD_VALUE,
           text.get().text(),
           "a date such as 2026-03-02, or a time such as 2026-03-02 09:15");
@@ -122,7 +122,7 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
             (id, node) -> {
               Field field = fields.get(id);
               if (field == null) {
-                checkReference("question", new YamlNode.Text(node.place(), id), fields.keySet());
+                checkReference("question", new YamlNode.Text(node.location(), id), fields.keySet());
               } else {
                 new ExampleAnswerParser(this, section)
                     .value(node, field)
@@ -132,9 +132,9 @@ record ExampleParseContext(Framework framework, ErrorCollector frameworkErrors) 
     return all;
   }
 
-  static Map<String, Field> fields(Collection<PathwayQuestion> asks) {
+  static Map<String, Field> fields(Collection<PathwayQuestion> questions) {
     Map<String, Field> fields = new LinkedHashMap<>();
-    asks.forEach(question -> fields.put(question.field().id(), question.field()));
+    questions.forEach(question -> fields.put(question.field().id(), question.field()));
     return fields;
   }
 

@@ -31,7 +31,7 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
         new Example(
             section.id(),
             section.text("name"),
-            section.place(),
+            section.location(),
             readers.set(section, "rules", "rule", readers.framework().rules().keySet()),
             from,
             people(section),
@@ -58,12 +58,12 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
   private Example row(Example of, YamlSection row, ExampleActionParser parser) {
     Map<String, Value> facts = new LinkedHashMap<>(of.facts());
     facts.putAll(facts(row));
-    String path = row.place().path();
+    String path = row.location().path();
     int number = path.lastIndexOf('[');
     return new Example(
         of.id() + (number < 0 ? "[0]" : path.substring(number)),
         row.optionalText("name").map(YamlNode.Text::text).orElse(of.name()),
-        row.place(),
+        row.location(),
         of.rules(),
         of.from(),
         of.people(),
@@ -82,7 +82,7 @@ record ExampleParser(ExampleParseContext readers, YamlNode.Keys examples) {
   /** Creates the default action, which does nothing and only inspects the current state. */
   private static ExampleAction noAction(YamlSection section) {
     return new ExampleAction(
-        section.place(),
+        section.location(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),

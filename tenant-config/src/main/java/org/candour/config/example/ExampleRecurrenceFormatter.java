@@ -69,7 +69,7 @@ record ExampleRecurrenceFormatter(ExampleRun run) {
   /** Returns the user-facing text of all the statuses. */
   String messages() {
     return Stream.concat(meetings(), duties())
-        .map(recurringObligation -> recurringObligation.expected().says())
+        .map(recurringObligation -> recurringObligation.expected().message())
         .collect(Collectors.joining(" "));
   }
 

@@ -20,7 +20,7 @@ import org.candour.config.error.SourceLocation;
 public record ExampleResult(
     String id,
     String name,
-    SourceLocation place,
+    SourceLocation location,
     Set<String> rules,
     List<String> differences,
     Map<List<String>, Object> now,
@@ -40,7 +40,7 @@ public record ExampleResult(
     this(
         example.id(),
         example.name(),
-        example.place(),
+        example.location(),
         example.rules(),
         differences,
         now,
@@ -63,7 +63,7 @@ public record ExampleResult(
   /** Returns a one-line summary. */
   public String summary() {
     return "line "
-        + place.line()
+        + location.line()
         + ": "
         + name
         + (passed() ? ": passed." : ": " + String.join(" ", differences));

@@ -233,7 +233,7 @@ final class ExampleRun {
   Ruling submitAsReport(ExampleAction action, String by, JournalEvent event) {
     ExampleAction report =
         new ExampleAction(
-            action.place(),
+            action.location(),
             action.at(),
             action.by(),
             action.happened().or(() -> Optional.of(new AtInstant(now))),
@@ -343,7 +343,7 @@ final class ExampleRun {
   }
 
   private boolean omitsRequiredName(Step step, ProgressEvent.StepDone done) {
-    return step.asks().stream()
+    return step.questions().stream()
         .filter(question -> question.field().kind() == FieldKind.PERSON)
         .filter(question -> question.applies(done.answer().orElse(""), facts()))
         .anyMatch(question -> question.validate(done.answers()).isPresent());

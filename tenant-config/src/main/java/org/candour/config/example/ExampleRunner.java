@@ -76,7 +76,7 @@ public final class ExampleRunner {
           differences,
           comparing.actualValues(),
           comparing.relatedRules(),
-          Optional.of(whole.when().place().path())
+          Optional.of(whole.when().location().path())
               .filter(path -> !differences.isEmpty() && comparing.isBlocked()));
     } catch (InvalidExampleException e) {
       return new ExampleResult(example, List.of(String.valueOf(e.getMessage())));
@@ -97,8 +97,10 @@ public final class ExampleRunner {
 
   private static ExampleResult refused(Example example, EngineReply reply, ExampleAction action) {
     StringBuilder why =
-        new StringBuilder("The setup on line " + action.place().line() + " was refused:");
-    reply.refused().stream().map(Reason::says).forEach(says -> why.append(' ').append(says));
+        new StringBuilder("The setup on line " + action.location().line() + " was refused:");
+    reply.refused().stream()
+        .map(Reason::message)
+        .forEach(message -> why.append(' ').append(message));
     return new ExampleResult(
         example,
         List.of(why.toString()),
@@ -108,6 +110,6 @@ public final class ExampleRunner {
             .distinct()
             .sorted()
             .toList(),
-        Optional.of(action.place().path()));
+        Optional.of(action.location().path()));
   }
 }

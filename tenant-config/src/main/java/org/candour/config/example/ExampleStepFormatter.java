@@ -45,7 +45,7 @@ record ExampleStepFormatter(ExampleRun run, Example example) {
     return type().tests().stream()
         .filter(test -> test.rule().id().value().equals(rule))
         .map(WeightedCriterion::criterion)
-        .map(criterion -> criterion.evaluate(facts()).answer().words())
+        .map(criterion -> criterion.evaluate(facts()).answer().displayText())
         .findFirst()
         .orElse("no such test");
   }

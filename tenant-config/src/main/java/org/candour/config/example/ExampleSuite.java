@@ -31,7 +31,8 @@ public final class ExampleSuite {
     Map<String, Example> all = new LinkedHashMap<>();
     Optional<YamlNode> examples = root.at("examples");
     if (examples.isPresent() && !(examples.get() instanceof YamlNode.Keys)) {
-      errors.add(examples.get().place(), Kind.WRONG_SHAPE, examples.get().shape(), "a set of keys");
+      errors.add(
+          examples.get().location(), Kind.WRONG_SHAPE, examples.get().shape(), "a set of keys");
     }
     if (examples.orElse(null) instanceof YamlNode.Keys below) {
       ExampleParser part = new ExampleParser(new ExampleParseContext(framework, errors), below);
@@ -119,7 +120,7 @@ public final class ExampleSuite {
     return new Example(
         example.id(),
         example.name(),
-        example.place(),
+        example.location(),
         example.rules(),
         Optional.empty(),
         joined(before.people(), example.people()),

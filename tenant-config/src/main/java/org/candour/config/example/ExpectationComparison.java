@@ -171,7 +171,7 @@ final class ExpectationComparison {
                     papers.entries(paper)));
     then.drafts()
         .ifPresent(expected -> compareSet(List.of("drafts"), "Drafts", expected, papers.drafts()));
-    then.says().forEach(this::compareMessage);
+    then.sentences().forEach(this::compareMessage);
     return differences;
   }
 
@@ -201,7 +201,7 @@ final class ExpectationComparison {
     Set<String> rules = refusingRules(wanted);
     if (!rules.equals(new TreeSet<>(wanted))) {
       now.put(List.of("refused"), List.copyOf(rules));
-      String why = reply.refused().stream().map(Reason::says).collect(Collectors.joining(" "));
+      String why = reply.refused().stream().map(Reason::message).collect(Collectors.joining(" "));
       differences.add(
           "Expected it to be "
               + (wanted.isEmpty() ? "admitted" : "refused for " + list(wanted))
@@ -249,9 +249,9 @@ final class ExpectationComparison {
   }
 
   /** Records a difference that has no single path. */
-  private void addDifference(String words) {
-    now.put(List.of(), words);
-    differences.add(words);
+  private void addDifference(String text) {
+    now.put(List.of(), text);
+    differences.add(text);
   }
 
   private Set<String> toDeclare(String who) {
@@ -285,22 +285,22 @@ final class ExpectationComparison {
     return who;
   }
 
-  private void compareMessage(String words) {
+  private void compareMessage(String text) {
     String all =
         Stream.of(
                 reply.refused().stream()
-                    .map(r -> r.says() + " " + r.remedy().orElse(""))
+                    .map(r -> r.message() + " " + r.remedy().orElse(""))
                     .collect(Collectors.joining(" ")),
                 reply.marks().stream().map(EntryFlag::says).collect(Collectors.joining(" ")),
-                reply.quorum().map(QuorumVerdict::says).orElse(""),
-                reply.vote().map(v -> v.says()).orElse(""),
-                reply.chair().map(Chair::says).orElse(""),
+                reply.quorum().map(QuorumVerdict::message).orElse(""),
+                reply.vote().map(v -> v.message()).orElse(""),
+                reply.chair().map(Chair::message).orElse(""),
                 formatter.messages(),
                 dues.messages())
             .collect(Collectors.joining(" "));
-    if (!FormerWording.contains(all, words)) {
-      now.put(List.of(), words);
-      differences.add("Expected the words “" + words + "”, but it said: " + all.strip());
+    if (!FormerWording.contains(all, text)) {
+      now.put(List.of(), text);
+      differences.add("Expected the words “" + text + "”, but it said: " + all.strip());
     }
   }
 

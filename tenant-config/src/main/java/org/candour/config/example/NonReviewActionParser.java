@@ -56,7 +56,7 @@ record NonReviewActionParser(ExampleParseContext readers) {
       readers
           .frameworkErrors()
           .add(
-              text.place(),
+              text.location(),
               Kind.NOT_ONE_OF,
               text.text(),
               String.join(", ", new java.util.TreeSet<>(ACCESS)),
@@ -120,7 +120,7 @@ record NonReviewActionParser(ExampleParseContext readers) {
   private Optional<LocalDate> day(YamlNode.Text text, String day) {
     Optional<LocalDate> on = ExampleDateParser.day(day);
     if (on.isEmpty()) {
-      readers.frameworkErrors().add(text.place(), Kind.NO_SUCH_DAY, text.text());
+      readers.frameworkErrors().add(text.location(), Kind.NO_SUCH_DAY, text.text());
     }
     return on;
   }

@@ -178,7 +178,7 @@ record PrerequisiteRunner(
     EngineReply reply =
         runner.perform(
             new ExampleAction(
-                action.place(),
+                action.location(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -186,7 +186,7 @@ record PrerequisiteRunner(
                 action.review(),
                 command));
     if (!reply.refused().isEmpty()) {
-      String why = reply.refused().stream().map(Reason::says).collect(Collectors.joining(" "));
+      String why = reply.refused().stream().map(Reason::message).collect(Collectors.joining(" "));
       throw new InvalidExampleException("An earlier step was refused: " + why);
     }
   }

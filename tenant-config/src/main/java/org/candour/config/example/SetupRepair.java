@@ -136,7 +136,7 @@ public final class SetupRepair {
       ExampleAction action,
       Set<String> expected,
       Set<String> tested) {
-    String path = action.place().path();
+    String path = action.location().path();
     Variant current = chosen.getOrDefault(path, Variant.NONE);
     boolean delayed = chosen.values().stream().anyMatch(variant -> variant.at().isPresent());
     if (delayed && current.at().or(action::at).filter(run.now()::isAfter).isPresent()) {
@@ -238,7 +238,7 @@ public final class SetupRepair {
               step ->
                   runner.perform(
                       new ExampleAction(
-                          action.place(),
+                          action.location(),
                           Optional.empty(),
                           Optional.empty(),
                           Optional.empty(),
@@ -248,7 +248,7 @@ public final class SetupRepair {
       EngineReply reply =
           runner.perform(
               new ExampleAction(
-                  action.place(),
+                  action.location(),
                   variant.at().or(action::at),
                   action.by().filter(by -> !variant.anyOwner()),
                   action.happened(),

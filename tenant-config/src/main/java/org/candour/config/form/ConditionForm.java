@@ -75,7 +75,7 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
         && Stream.of("more than", "at least", "less than").noneMatch(map::containsKey)) {
       Map<?, ?> field = (Map<?, ?>) policy.layout().value("facts." + fact).orElse(Map.of());
       List<String> is = answers(map);
-      String words =
+      String text =
           ReferenceOptions.answersOf(field)
               .filter(option -> is.contains(option.value()))
               .map(PolicyFormOption::label)
@@ -83,7 +83,7 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
               .orElse(String.join(" or ", is));
       return new Line(
           fact + "=" + String.join("|", is),
-          ReferenceOptions.name(field).orElse(fact) + ": " + words,
+          ReferenceOptions.name(field).orElse(fact) + ": " + text,
           "",
           test);
     }
@@ -112,8 +112,8 @@ public record ConditionForm(EditablePolicy text, String at, String how, List<Lin
       }
     }
     if (test instanceof Map<?, ?> map) {
-      return map.get("words") instanceof String words
-          ? words
+      return map.get("words") instanceof String text
+          ? text
           : map.entrySet().stream()
               .map(e -> e.getKey() + " " + summarise(policy, e.getValue()))
               .reduce((left, other) -> left + ", " + other)

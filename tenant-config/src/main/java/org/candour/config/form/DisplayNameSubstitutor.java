@@ -92,8 +92,8 @@ record DisplayNameSubstitutor(Map<String, String> names, Map<String, String> rul
     if (part instanceof List<?> items) {
       items.forEach(item -> gather(item, false, names, rules));
     } else if (part instanceof Map<?, ?> keys) {
-      if (keys.get("rule") instanceof String id && keys.get("says") instanceof String says) {
-        rules.putIfAbsent(id, says);
+      if (keys.get("rule") instanceof String id && keys.get("says") instanceof String message) {
+        rules.putIfAbsent(id, message);
       }
       keys.forEach(
           (key, value) -> {
@@ -120,7 +120,7 @@ record DisplayNameSubstitutor(Map<String, String> names, Map<String, String> rul
     }
     if (found.group(RULE) != null) {
       return Optional.ofNullable(rules.get(found.group(RULE)))
-          .map(says -> "the rule “" + says + "”")
+          .map(message -> "the rule “" + message + "”")
           .orElse(found.group());
     }
     return names.getOrDefault(found.group(), found.group());

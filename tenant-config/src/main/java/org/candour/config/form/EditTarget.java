@@ -212,7 +212,7 @@ public record EditTarget(EditorKind look, String at, String part, String focus) 
 
   /** Returns the path whose form fixes an error. A missing part has a form of its own. */
   public static String pathToFix(FrameworkError error) {
-    String at = error.place().path();
+    String at = error.location().path();
     String key =
         switch (error.kind()) {
           case QUORUM_NOT_SAID -> "quorum";

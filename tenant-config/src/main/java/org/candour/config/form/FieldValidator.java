@@ -51,7 +51,7 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
 
   private record ErrorKey(String path, Kind kind, List<String> arguments) {
     static ErrorKey of(FrameworkError error) {
-      return new ErrorKey(error.place().path(), error.kind(), error.arguments());
+      return new ErrorKey(error.location().path(), error.kind(), error.arguments());
     }
   }
 
@@ -134,7 +134,7 @@ record FieldValidator(String field, boolean typed, FrameworkError error) {
   /** Maps a validation error to the form field for its location. */
   private static Optional<FieldValidator> at(
       PolicySectionForm form, PolicyFormSubmission submission, FrameworkError error) {
-    String path = error.place().path();
+    String path = error.location().path();
     String last = EditablePolicy.lastSegment(path.replaceFirst("(\\[\\d+])+$", ""));
     if (RULE_FIELDS.containsKey(last)) {
       return Optional.of(new FieldValidator(RULE_FIELDS.get(last), false, error));

@@ -129,7 +129,7 @@ public final class FormErrorFormatter {
   }
 
   private static String fieldLabel(FrameworkError error) {
-    return fieldLabel(EditablePolicy.childPath(error.place().path(), error.arguments().get(0)));
+    return fieldLabel(EditablePolicy.childPath(error.location().path(), error.arguments().get(0)));
   }
 
   /** Returns the form label of the key at a path. */

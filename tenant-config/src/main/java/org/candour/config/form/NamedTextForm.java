@@ -42,19 +42,19 @@ public record NamedTextForm(EditablePolicy text, String at, boolean adding)
 
   @Override
   public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
-    List<PolicyFieldError> wrong = new ArrayList<>();
+    List<PolicyFieldError> errors = new ArrayList<>();
     if (submission.text(WORD).isEmpty()) {
-      wrong.add(new PolicyFieldError(WORD, "Enter some text"));
+      errors.add(new PolicyFieldError(WORD, "Enter some text"));
     } else if (!List.of(submission.text(WORD)).equals(currentValues().get(WORD))) {
       problem(submission.text(WORD))
-          .ifPresent(message -> wrong.add(new PolicyFieldError(WORD, message)));
+          .ifPresent(message -> errors.add(new PolicyFieldError(WORD, message)));
     }
     if (asksForKey() && submission.text(KEY).isEmpty()) {
-      wrong.add(new PolicyFieldError(KEY, "Enter what it means"));
+      errors.add(new PolicyFieldError(KEY, "Enter what it means"));
     } else if (asksForKey() && text.keys(at).containsKey(submission.text(KEY))) {
-      wrong.add(new PolicyFieldError(KEY, "This already exists"));
+      errors.add(new PolicyFieldError(KEY, "This already exists"));
     }
-    return wrong;
+    return errors;
   }
 
   @Override

@@ -1,4 +1,4 @@
 package org.candour.config.form;
 
 /** A validation error on one field of a policy form. */
-public record PolicyFieldError(String name, String says) {}
+public record PolicyFieldError(String name, String message) {}

@@ -128,10 +128,10 @@ public record PolicySectionForm(
   @Override
   public List<PolicyFieldError> validate(PolicyFormSubmission submission) {
     PolicyFormSubmission policyFormSubmission = QuorumInputMapper.toPolicyValues(this, submission);
-    List<PolicyFieldError> wrong =
+    List<PolicyFieldError> errors =
         new ArrayList<>(new SectionFormValidator(this, policyFormSubmission).validate());
-    wrong.addAll(QuorumInputMapper.validate(this, policyFormSubmission));
-    return wrong;
+    errors.addAll(QuorumInputMapper.validate(this, policyFormSubmission));
+    return errors;
   }
 
   @Override

@@ -300,8 +300,8 @@ public record ReferenceOptions(Map<?, ?> root) {
     if (value instanceof List<?> items) {
       items.forEach(item -> rules(item, all));
     } else if (value instanceof Map<?, ?> keys) {
-      if (keys.get("rule") instanceof String id && keys.get("says") instanceof String says) {
-        all.add(new PolicyFormOption(id, id + ". " + says, ""));
+      if (keys.get("rule") instanceof String id && keys.get("says") instanceof String message) {
+        all.add(new PolicyFormOption(id, id + ". " + message, ""));
       }
       keys.values().forEach(child -> rules(child, all));
     }
@@ -359,8 +359,8 @@ public record ReferenceOptions(Map<?, ?> root) {
       return title(part)
           .or(
               () ->
-                  section.get("says") instanceof String says
-                      ? Optional.of(says)
+                  section.get("says") instanceof String message
+                      ? Optional.of(message)
                       : Optional.empty());
     }
     return part instanceof String text ? Optional.of(text) : Optional.empty();
@@ -372,13 +372,11 @@ public record ReferenceOptions(Map<?, ?> root) {
   }
 
   /** Turns an id into capitalised words. */
-  static String humanise(String words) {
-    return capitalise(words.replace('-', ' '));
+  static String humanise(String text) {
+    return capitalise(text.replace('-', ' '));
   }
 
-  public static String capitalise(String words) {
-    return words.isEmpty()
-        ? words
-        : words.substring(0, 1).toUpperCase(Locale.UK) + words.substring(1);
+  public static String capitalise(String text) {
+    return text.isEmpty() ? text : text.substring(0, 1).toUpperCase(Locale.UK) + text.substring(1);
   }
 }

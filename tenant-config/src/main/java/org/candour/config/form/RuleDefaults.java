@@ -101,8 +101,8 @@ public final class RuleDefaults {
         submission, form.validate(marked).isEmpty() ? propose(form, marked) : PLACEHOLDER);
   }
 
-  private static PolicyFormSubmission saying(PolicyFormSubmission submission, String says) {
-    return name -> name.equals(RuleForm.SAYS) ? List.of(says) : submission.all(name);
+  private static PolicyFormSubmission saying(PolicyFormSubmission submission, String message) {
+    return name -> name.equals(RuleForm.SAYS) ? List.of(message) : submission.all(name);
   }
 
   /** Proposes the sentence with which the plain-English policy describes the new setting. */
@@ -127,7 +127,7 @@ public final class RuleDefaults {
         .stream()
         .flatMap(framework -> ParsedDraft.toPlainPolicy(framework).stream())
         .flatMap(PlainPolicy::clauses)
-        .filter(clause -> clause.rule().says().equals(PLACEHOLDER))
+        .filter(clause -> clause.rule().text().equals(PLACEHOLDER))
         .flatMap(clause -> clause.statements().stream())
         .filter(statement -> !statement.silent())
         .map(statement -> PolicyStatement.joinLines(statement.lines().toList()))

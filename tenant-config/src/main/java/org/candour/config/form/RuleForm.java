@@ -21,7 +21,7 @@ import org.candour.config.edit.YamlEdits;
  */
 public record RuleForm(
     String id,
-    String says,
+    String message,
     String document,
     String section,
     String level,
@@ -107,7 +107,7 @@ public record RuleForm(
   Map<String, List<String>> currentValues() {
     return Map.of(
         SAYS,
-        List.of(says),
+        List.of(message),
         DOCUMENT,
         List.of(document),
         SECTION,
@@ -137,30 +137,30 @@ public record RuleForm(
 
   /** Validates the required fields. */
   List<PolicyFieldError> validate(PolicyFormSubmission submission) {
-    if (!submission.text(SAME).isEmpty() || (!needed && says.isEmpty() && id.isEmpty())) {
+    if (!submission.text(SAME).isEmpty() || (!needed && message.isEmpty() && id.isEmpty())) {
       return List.of();
     }
-    List<PolicyFieldError> wrong = new ArrayList<>();
-    if (says.isEmpty()) {
-      wrong.add(new PolicyFieldError(SAYS, "Enter what your document says, in one sentence"));
+    List<PolicyFieldError> errors = new ArrayList<>();
+    if (message.isEmpty()) {
+      errors.add(new PolicyFieldError(SAYS, "Enter what your document says, in one sentence"));
     }
     if (document.isEmpty()) {
-      wrong.add(new PolicyFieldError(DOCUMENT, "Select the source document"));
+      errors.add(new PolicyFieldError(DOCUMENT, "Select the source document"));
     }
     if (level.isEmpty()) {
-      wrong.add(new PolicyFieldError(LEVEL, "Select what happens if the rule is not followed"));
+      errors.add(new PolicyFieldError(LEVEL, "Select what happens if the rule is not followed"));
     }
-    return List.copyOf(wrong);
+    return List.copyOf(errors);
   }
 
   boolean hasText() {
-    return !says.isEmpty();
+    return !message.isEmpty();
   }
 
   /** Writes the rule's keys over the existing entries, keeping their order. */
   Map<String, Object> keys(Map<String, Object> before) {
     Map<String, Object> keys = new LinkedHashMap<>(before);
-    put(keys, "says", says);
+    put(keys, "says", message);
     put(keys, "cites", section.isEmpty() ? document : document + ", " + section);
     put(keys, "level", level);
     put(keys, "assumed", assumed);

@@ -20,56 +20,56 @@ record SectionFormValidator(PolicySectionForm form, PolicyFormSubmission sent) {
    * for values that would make the policy invalid.
    */
   List<PolicyFieldError> validate() {
-    List<PolicyFieldError> wrong = new ArrayList<>();
+    List<PolicyFieldError> errors = new ArrayList<>();
     form.rule()
         .map(ruleForm -> ruleForm.withSubmitted(sent).validate(sent))
-        .ifPresent(wrong::addAll);
-    validate(form.blanks(), wrong);
+        .ifPresent(errors::addAll);
+    validate(form.blanks(), errors);
     List<PolicyFieldError> own =
         form.rule()
             .map(ruleForm -> new NewSourceDocument(form.text(), sent).validate())
             .orElse(List.of());
-    wrong.addAll(own);
+    errors.addAll(own);
     if (own.isEmpty()) { // The edited policy cannot be built without a valid source document.
-      Set<String> known = wrong.stream().map(PolicyFieldError::name).collect(Collectors.toSet());
+      Set<String> known = errors.stream().map(PolicyFieldError::name).collect(Collectors.toSet());
       boolean unruled = known.stream().anyMatch(SectionFormValidator::isRuleField);
       FieldValidator.errors(form, sent).stream()
           .filter(
               policyFieldError ->
                   !known.contains(policyFieldError.name())
                       && !(unruled && isRuleField(policyFieldError.name())))
-          .forEach(wrong::add);
+          .forEach(errors::add);
     }
-    return wrong;
+    return errors;
   }
 
   private static boolean isRuleField(String field) {
     return field.startsWith("rule-");
   }
 
-  private void validate(List<FormField> formFields, List<PolicyFieldError> wrong) {
+  private void validate(List<FormField> formFields, List<PolicyFieldError> errors) {
     for (FormField field : formFields) {
       if (field.kind() == Kind.WHICH) {
         form.selectedBranch(field, sent)
             .ifPresentOrElse(
-                branch -> validate(branch.blanks(), wrong),
+                branch -> validate(branch.blanks(), errors),
                 () -> {
                   if (field.first()
                       || field.needed()) { // The other choices are collapsed under "More" and are
                     // optional.
-                    wrong.add(new PolicyFieldError(field.name(), "Select one: " + field.label()));
+                    errors.add(new PolicyFieldError(field.name(), "Select one: " + field.label()));
                   }
                 });
       } else if (field.needed()
           && !field.kind().isOnSeparatePage()
           && FieldValueMapper.read(field, sent, Optional.empty()).isEmpty()) {
-        wrong.add(new PolicyFieldError(field.name(), "Answer this question: " + field.label()));
+        errors.add(new PolicyFieldError(field.name(), "Answer this question: " + field.label()));
       } else if (field.kind() == Kind.TEXT
           && !sent.text(field.name()).equals(form.value().get(field.key()))) {
         textProblem(field)
-            .ifPresent(problem -> wrong.add(new PolicyFieldError(field.name(), problem)));
+            .ifPresent(problem -> errors.add(new PolicyFieldError(field.name(), problem)));
       } else if (hasUnknownReference(field)) {
-        wrong.add(new PolicyFieldError(field.name(), FieldValidator.CHOOSE));
+        errors.add(new PolicyFieldError(field.name(), FieldValidator.CHOOSE));
       }
     }
   }

@@ -111,18 +111,18 @@ public record SharedRule(EditablePolicy policy, String id) {
   }
 
   /** Returns the text with new wording for the rule wherever it is used. */
-  public String reword(String says) {
-    return define(policy.yaml(), policy.ruleDefinitionPath(id).orElseThrow(), id, saying(says));
+  public String reword(String message) {
+    return define(policy.yaml(), policy.ruleDefinitionPath(id).orElseThrow(), id, saying(message));
   }
 
   /**
    * Returns the text with new wording in one place, which gets its own rule if this one is shared.
    */
-  public String rewordAt(String at, String says) {
+  public String rewordAt(String at, String message) {
     List<String> here = placesAt(at);
     return here.isEmpty() || here.size() == places().size()
-        ? reword(says)
-        : detach(here, saying(says), definition());
+        ? reword(message)
+        : detach(here, saying(message), definition());
   }
 
   /** Returns the text with this rule's wording given to another rule, which then replaces it. */
@@ -142,9 +142,9 @@ public record SharedRule(EditablePolicy policy, String id) {
     return definitions(policy).getOrDefault(id, Map.of());
   }
 
-  private Map<String, Object> saying(String says) {
+  private Map<String, Object> saying(String message) {
     Map<String, Object> keys = new LinkedHashMap<>(definition());
-    keys.put("says", says);
+    keys.put("says", message);
     return keys;
   }
 

@@ -72,7 +72,7 @@ final class AppointingStepCheck implements SemanticChecks.Check {
                 .appointingStep()
                 .flatMap(Step.Obligation::appoints)
                 .equals(Optional.of(holder.post()))
-        ? Optional.of("no step of this review appoints " + holder.said())
+        ? Optional.of("no step of this review appoints " + holder.displayText())
         : Optional.empty();
   }
 }

@@ -63,7 +63,7 @@ final class AuditCheck implements SemanticChecks.Check {
         && duty.owner() instanceof Owner.EachInvolvedAgency
         && duty.answers().isEmpty()
         && !duty.agreedFirst()
-        && duty.asks().stream().allMatch(question -> question.rule().isEmpty());
+        && duty.questions().stream().allMatch(question -> question.rule().isEmpty());
   }
 
   private static SemanticChecks.Violation clash(

@@ -20,22 +20,24 @@ final class ChronologyFieldCheck implements SemanticChecks.Check {
   public Stream<Violation> of(Framework framework) {
     return Stream.of(
             in("facts.", framework.facts().values()),
-            in("appointment asks.", framework.appointmentAsks().values()),
+            in("appointment asks.", framework.appointmentQuestions().values()),
             framework.reviews().values().stream()
                 .flatMap(
                     type ->
-                        asked("reviews." + type.id() + ".referral.asks.", type.referral().asks())),
+                        asked(
+                            "reviews." + type.id() + ".referral.asks.",
+                            type.referral().questions())),
             StepTraversal.each(
                 framework,
                 (review, step) ->
                     step.owner() instanceof Owner.ByAgency
                         ? Stream.empty()
-                        : asked(StepTraversal.path(review, step) + ".asks.", step.asks())))
+                        : asked(StepTraversal.path(review, step) + ".asks.", step.questions())))
         .flatMap(found -> found);
   }
 
-  private static Stream<Violation> asked(String path, List<PathwayQuestion> asks) {
-    return in(path, asks.stream().map(PathwayQuestion::field).toList());
+  private static Stream<Violation> asked(String path, List<PathwayQuestion> questions) {
+    return in(path, questions.stream().map(PathwayQuestion::field).toList());
   }
 
   private static Stream<Violation> in(String path, Collection<Field> fields) {

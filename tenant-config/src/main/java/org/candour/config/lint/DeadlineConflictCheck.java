@@ -53,7 +53,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
   private record Clash(Step step, String why) {}
 
   /** The last day that a chain of time limits allows, and a description of the chain. */
-  private record End(LocalDate day, String words) {
+  private record End(LocalDate day, String text) {
     End sooner(End other) {
       return other.day.isBefore(day) ? other : this;
     }
@@ -91,9 +91,9 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
                       .map(
                           other ->
                               "using the full "
-                                  + other.getValue().words()
+                                  + other.getValue().text()
                                   + " would miss "
-                                  + deadline.getValue().words()));
+                                  + deadline.getValue().text()));
     }
 
     /** Finds windows that open after another of the step's limits has expired. */
@@ -114,11 +114,11 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
                                   day(window.window().opens(), MONDAY)))
                       .map(
                           deadline ->
-                              window.window().words()
+                              window.window().displayText()
                                   + " from “"
                                   + window.anchor().name()
                                   + "” only opens after "
-                                  + deadline.getValue().words()));
+                                  + deadline.getValue().text()));
     }
 
     /**
@@ -157,7 +157,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
                     ends(s, seen)
                         .forEach(
                             (root, end) ->
-                                all.put(root, end(within, end.day(), end.words() + " and "))));
+                                all.put(root, end(within, end.day(), end.text() + " and "))));
       }
       return all;
     }
@@ -169,7 +169,7 @@ final class DeadlineConflictCheck implements SemanticChecks.Check {
     private static End end(TimeLimitShape.Within within, LocalDate from, String before) {
       return new End(
           day(within.limit(), from),
-          before + within.limit().words() + " from “" + within.anchor().name() + "”");
+          before + within.limit().displayText() + " from “" + within.anchor().name() + "”");
     }
 
     private static LocalDate day(Limit limit, LocalDate from) {

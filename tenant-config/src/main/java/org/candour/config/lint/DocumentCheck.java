@@ -25,16 +25,16 @@ final class DocumentCheck implements SemanticChecks.Check {
     List<Violation> found = new ArrayList<>();
     framework.facts().values().forEach(fact -> outsideStep("facts.", fact, found));
     framework
-        .appointmentAsks()
+        .appointmentQuestions()
         .values()
         .forEach(ask -> outsideStep("appointment asks.", ask, found));
     for (ReviewType type : framework.pathways()) {
-      for (PathwayQuestion question : type.referral().asks()) {
+      for (PathwayQuestion question : type.referral().questions()) {
         outsideReview("reviews." + type.id() + ".referral.asks.", question, found);
       }
       for (Step step : type.steps()) {
         String path = StepTraversal.path(type, step) + ".asks.";
-        for (PathwayQuestion question : step.asks()) {
+        for (PathwayQuestion question : step.questions()) {
           if (type.isOfCase() || !question.isDocument()) {
             outsideReview(path, question, found);
           } else if (question.isUpload()) {

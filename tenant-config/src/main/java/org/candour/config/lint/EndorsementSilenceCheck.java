@@ -34,20 +34,20 @@ final class EndorsementSilenceCheck implements SemanticChecks.Check {
       return Stream.empty();
     }
     boolean agrees = endorsement.silence() == NoResponseRule.AGREES;
-    String says = "silence means: " + (agrees ? "agrees" : "refuses");
+    String message = "silence means: " + (agrees ? "agrees" : "refuses");
     if (endorsement.silent().isEmpty()) {
       String none =
           agrees
               ? "no outcome that lets the review continue"
               : "no outcome that sends the decision back";
-      return Stream.of(found(review, endorsement, "silence means", says, none));
+      return Stream.of(found(review, endorsement, "silence means", message, none));
     }
     if (endorsement.silent().flatMap(EndorsementOutcome::instead).isPresent()) {
-      return Stream.of(found(review, endorsement, "silence means", says, "decides instead"));
+      return Stream.of(found(review, endorsement, "silence means", message, "decides instead"));
     }
     return StepTraversal.deadlines(endorsement).findAny().isPresent()
         ? Stream.empty()
-        : Stream.of(found(review, endorsement, "silence means", says, "no deadline"));
+        : Stream.of(found(review, endorsement, "silence means", message, "no deadline"));
   }
 
   private static Stream<Violation> returns(ReviewType review, Step.Endorsement endorsement) {
@@ -66,9 +66,9 @@ final class EndorsementSilenceCheck implements SemanticChecks.Check {
   }
 
   private static Violation found(
-      ReviewType review, Step step, String key, String says, String otherwise) {
+      ReviewType review, Step step, String key, String message, String otherwise) {
     String path = StepTraversal.path(review, step);
     return new Violation(
-        List.of(path + "." + key, path), Kind.NOT_TOGETHER, List.of(says, otherwise));
+        List.of(path + "." + key, path), Kind.NOT_TOGETHER, List.of(message, otherwise));
   }
 }

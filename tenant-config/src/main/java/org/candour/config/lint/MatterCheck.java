@@ -109,7 +109,7 @@ final class MatterCheck implements SemanticChecks.Check {
             step ->
                 !(step instanceof Step.Obligation duty
                     && duty.owner() instanceof Owner.HolderOf
-                    && duty.asks().isEmpty()
+                    && duty.questions().isEmpty()
                     && duty.answers().isEmpty()
                     && duty.guard().prerequisites().findAny().isEmpty()
                     && type.referral().by().contains(duty.owner())))
@@ -121,7 +121,7 @@ final class MatterCheck implements SemanticChecks.Check {
                         "scrutiny audit",
                         step.id(),
                         "anything but a first task, without questions, for a role that can open this type")));
-    rules.asks().stream()
+    rules.questions().stream()
         .filter(
             ask ->
                 !WORKSHEET_KINDS.contains(ask.field().kind())
@@ -136,7 +136,7 @@ final class MatterCheck implements SemanticChecks.Check {
                         ask.field().id(),
                         "a worksheet, whose questions take yes or no, a choice, a number or text, without conditions")));
     if (rules.applies()
-        && type.referral().asks().stream()
+        && type.referral().questions().stream()
             .anyMatch(
                 ask -> ask.rule().isPresent() && !ask.field().id().equals(MatterType.TITLE))) {
       found.add(

@@ -36,7 +36,7 @@ final class ReminderRecipientCheck implements SemanticChecks.Check {
         .flatMap(
             i ->
                 schedule.reminders().get(i).tells().stream()
-                    .flatMap(who -> findProblem(framework, who).stream())
+                    .flatMap(owner -> findProblem(framework, owner).stream())
                     .map(
                         why ->
                             new Violation(
@@ -49,12 +49,12 @@ final class ReminderRecipientCheck implements SemanticChecks.Check {
                                 List.of(why))));
   }
 
-  private static Optional<String> findProblem(Framework framework, Owner who) {
-    if (who instanceof Owner.Outside) {
-      return Optional.of("“" + who.name() + "” does not use this service, so cannot be reminded");
+  private static Optional<String> findProblem(Framework framework, Owner owner) {
+    if (owner instanceof Owner.Outside) {
+      return Optional.of("“" + owner.name() + "” does not use this service, so cannot be reminded");
     }
-    return who instanceof Owner.ByAgency
+    return owner instanceof Owner.ByAgency
         ? Optional.of("the person responsible is always reminded")
-        : UnfillableOwnerCheck.unfillableReason(framework, who);
+        : UnfillableOwnerCheck.unfillableReason(framework, owner);
   }
 }

@@ -36,7 +36,7 @@ final class ReportCheck implements SemanticChecks.Check {
     Set<String> answers = new HashSet<>(framework.facts().keySet());
     Stream.concat(Stream.of(Paper.REFERRAL), type.steps().stream().map(Step::id))
         .filter(step -> report.drawsOn(type, step))
-        .flatMap(step -> Paper.asks(step, type).stream())
+        .flatMap(step -> Paper.questions(step, type).stream())
         .forEach(question -> answers.add(question.field().id()));
     Predicate<String> isDecision =
         id -> type.step(id).filter(step -> !(step instanceof Step.Obligation)).isPresent();
@@ -44,7 +44,7 @@ final class ReportCheck implements SemanticChecks.Check {
 
     Set<String> confirmations =
         report.sentAt().stream()
-            .flatMap(step -> Paper.asks(step, type).stream())
+            .flatMap(step -> Paper.questions(step, type).stream())
             .map(PathwayQuestion::field)
             .filter(field -> field.kind() == FieldKind.YES_NO)
             .map(Field::id)

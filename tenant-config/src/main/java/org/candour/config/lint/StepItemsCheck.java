@@ -50,7 +50,7 @@ final class StepItemsCheck implements SemanticChecks.Check {
     if (!items.replaced().isEmpty() && !items.makesPlan()) {
       return Optional.of(new Conflict(IN_PLACE, "a step that makes no recommendations or actions"));
     }
-    if (step.asks().stream().filter(question -> !items.shows(question)).count()
+    if (step.questions().stream().filter(question -> !items.shows(question)).count()
         < items.replaced().size()) {
       return Optional.of(new Conflict(IN_PLACE, "a question that the step does not ask"));
     }
@@ -125,7 +125,7 @@ final class StepItemsCheck implements SemanticChecks.Check {
             || items.fills(Makes.FAMILY_CONTACT)
             || items.concernsLearning();
     return withoutForm
-            && step.asks().stream()
+            && step.questions().stream()
                 .anyMatch(ask -> ask.rule().isPresent() && ask.onlyFor().isEmpty())
         ? Optional.of("a compulsory question")
         : Optional.empty();

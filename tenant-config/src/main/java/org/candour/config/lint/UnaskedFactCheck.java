@@ -73,10 +73,10 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
 
   private static Set<String> factsAsked(ReviewType review) {
     Set<String> asked = new HashSet<>(review.referral().facts());
-    review.referral().asks().forEach(question -> asked.add(question.field().id()));
+    review.referral().questions().forEach(question -> asked.add(question.field().id()));
     review
         .steps()
-        .forEach(step -> step.asks().forEach(question -> asked.add(question.field().id())));
+        .forEach(step -> step.questions().forEach(question -> asked.add(question.field().id())));
     return asked;
   }
 
@@ -94,9 +94,11 @@ final class UnaskedFactCheck implements SemanticChecks.Check {
   private static Stream<String> factsRead(Step step) {
     return Stream.of(
             step.guard().onlyWhen().stream().flatMap(Criterion::factIds),
-            step.asks().stream().flatMap(a -> a.onlyWhen().stream()).flatMap(Criterion::factIds),
+            step.questions().stream()
+                .flatMap(a -> a.onlyWhen().stream())
+                .flatMap(Criterion::factIds),
             options(step),
-            step.asks().stream().flatMap(a -> a.each().stream()).map(Field::id),
+            step.questions().stream().flatMap(a -> a.each().stream()).map(Field::id),
             step.partly().flatMap(Criterion::factIds),
             step.limits().stream()
                 .flatMap(limit -> limit.shape().anchors().stream())

@@ -98,7 +98,7 @@ final class UnfillableOwnerCheck implements SemanticChecks.Check {
 
   private static Stream<Violation> paperReaders(Framework framework, Paper paper) {
     return paper.seenBy().stream()
-        .flatMap(access -> unfillableReason(framework, access.who()).stream())
+        .flatMap(access -> unfillableReason(framework, access.owner()).stream())
         .map(why -> found("papers." + paper.id() + ".seen by", "papers." + paper.id(), why));
   }
 

@@ -86,7 +86,7 @@ final class UnreachableQuorumCheck implements SemanticChecks.Check {
     }
     if (quorum instanceof ShareOfFilled share) {
       return places(constitution, share.of()) == 0
-          ? Stream.of("there are no " + share.of().words())
+          ? Stream.of("there are no " + share.of().displayText())
           : Stream.empty();
     }
     if (quorum instanceof CombinedQuorum together) {

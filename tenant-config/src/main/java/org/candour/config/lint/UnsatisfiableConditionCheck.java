@@ -126,7 +126,7 @@ final class UnsatisfiableConditionCheck implements SemanticChecks.Check {
               List.of(step.name(), "no case meets its conditions")));
     }
     Stream<Violation> asks =
-        step.asks().stream()
+        step.questions().stream()
             .filter(
                 question ->
                     question

@@ -67,10 +67,10 @@ final class UnwinnableVoteCheck implements SemanticChecks.Check {
   }
 
   private static Stream<String> reasons(Hurdles hurdles, Hurdle hurdle, List<Seat> seats) {
-    int most = hurdles.most(seats, hurdle);
-    return hurdle.bar().isReachableBy(most)
+    int maximum = hurdles.maximum(seats, hurdle);
+    return hurdle.bar().isReachableBy(maximum)
         ? Stream.empty()
-        : Stream.of("it needs " + hurdle.words() + ", but all the votes total " + most);
+        : Stream.of("it needs " + hurdle.displayText() + ", but all the votes total " + maximum);
   }
 
   private static Optional<Electorate> electorate(Voting voting) {

@@ -57,7 +57,7 @@ final class MutantParser {
   }
 
   private static YamlNode.Keys repair(YamlNode.Keys root, FrameworkError error) {
-    String path = error.place().path();
+    String path = error.location().path();
     boolean empty = error.kind() == Kind.NO_PARTS && !path.endsWith(".of");
     return (YamlNode.Keys)
         YamlTreeTransforms.transform(
@@ -66,12 +66,12 @@ final class MutantParser {
   }
 
   private static Optional<YamlNode> removeIfAt(YamlNode node, String path) {
-    return node.place().path().equals(path) ? Optional.empty() : Optional.of(node);
+    return node.location().path().equals(path) ? Optional.empty() : Optional.of(node);
   }
 
   /** Removes the smallest node that an unresolved reference makes meaningless. */
   private static Optional<YamlNode> without(YamlNode node, String path) {
-    String nodePath = node.place().path();
+    String nodePath = node.location().path();
     String above = path.replaceAll("(\\.[^.\\[]+|\\[\\d+\\])$", "");
     if (path.endsWith(".if they disagree") && nodePath.equals(path)) {
       return Optional.of(YamlTreeTransforms.textAt(node, "not set"));

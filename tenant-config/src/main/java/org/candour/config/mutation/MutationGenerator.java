@@ -192,7 +192,7 @@ final class MutationGenerator {
       addReplacement(
           of, YamlTreeTransforms.textAt(of, "referral"), "counted from the referral", rule);
     }
-    boolean ofAPost = OF_A_POST.contains(key) && keys.place().path().matches("posts\\.[^.]+");
+    boolean ofAPost = OF_A_POST.contains(key) && keys.location().path().matches("posts\\.[^.]+");
     if (DROPPED.contains(key) || ofAPost) {
       addReplacement(keys, YamlTreeTransforms.without(keys, key), "without “" + key + "”", rule);
     }
@@ -253,7 +253,7 @@ final class MutationGenerator {
       List<YamlNode> other = new ArrayList<>(items.items());
       Collections.swap(other, 0, 1);
       addReplacement(
-          items, new YamlNode.Items(items.place(), other), "the second before the first", rule);
+          items, new YamlNode.Items(items.location(), other), "the second before the first", rule);
     }
   }
 
@@ -289,7 +289,7 @@ final class MutationGenerator {
 
   /** Makes a required question optional. */
   private void question(YamlNode.Keys keys, Optional<String> rule) {
-    if (keys.place().path().matches(".*\\.asks\\.[^.]+") && keys.at("rule").isPresent()) {
+    if (keys.location().path().matches(".*\\.asks\\.[^.]+") && keys.at("rule").isPresent()) {
       addReplacement(
           keys,
           YamlTreeTransforms.without(
@@ -327,7 +327,7 @@ final class MutationGenerator {
   private void add(YamlNode node, Optional<YamlNode> other, String what, Optional<String> rule) {
     all.add(
         new Mutation(
-            node.place().path(),
+            node.location().path(),
             what,
             rule,
             () ->

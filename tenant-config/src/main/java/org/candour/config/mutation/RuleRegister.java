@@ -33,7 +33,7 @@ public final class RuleRegister {
    * @param partnership the id of the partnership whose framework states it
    * @param topic the topic letter, from A (bodies) to U (the framework itself)
    */
-  public record Row(String id, String partnership, String topic, Kind kind, String says) {
+  public record Row(String id, String partnership, String topic, Kind kind, String message) {
     /** Every topic except meetings, audits, matters outside a case and the framework itself. */
     private static final String TOPICS = "ABCEFGHIJKLMNOP";
 

@@ -37,11 +37,11 @@ final class RuleRemover {
 
   private Optional<YamlNode> change(YamlNode node) {
     if (node instanceof YamlNode.Keys keys && carries(keys)) {
-      return replacementFor(keys, keys.place().path());
+      return replacementFor(keys, keys.location().path());
     }
     return node instanceof YamlNode.Text text
             && text.text().equals(rule)
-            && !text.place().path().startsWith("examples.")
+            && !text.location().path().startsWith("examples.")
         ? Optional.empty()
         : Optional.of(node);
   }

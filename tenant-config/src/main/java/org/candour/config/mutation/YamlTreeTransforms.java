@@ -40,7 +40,7 @@ final class YamlTreeTransforms {
         } else if (value.get() != old.value()) {
           Map<String, YamlNode.Entry> entries = new LinkedHashMap<>(result.entries());
           entries.put(entry.getKey(), new YamlNode.Entry(old.key(), value.get()));
-          result = new YamlNode.Keys(keys.place(), entries);
+          result = new YamlNode.Keys(keys.location(), entries);
         }
       }
       return Optional.of(result);
@@ -49,7 +49,7 @@ final class YamlTreeTransforms {
       List<YamlNode> all = new ArrayList<>();
       items.items().forEach(item -> transform(item, how).ifPresent(all::add));
       return Optional.of(
-          all.equals(items.items()) ? items : new YamlNode.Items(items.place(), all));
+          all.equals(items.items()) ? items : new YamlNode.Items(items.location(), all));
     }
     return Optional.of(node);
   }
@@ -70,14 +70,14 @@ final class YamlTreeTransforms {
     return with(
         keys,
         entries -> {
-          entries.put(key, new YamlNode.Entry(keys.place(), value));
+          entries.put(key, new YamlNode.Entry(keys.location(), value));
           return entries;
         });
   }
 
   private static YamlNode.Keys with(
       YamlNode.Keys keys, UnaryOperator<Map<String, YamlNode.Entry>> how) {
-    return new YamlNode.Keys(keys.place(), how.apply(new LinkedHashMap<>(keys.entries())));
+    return new YamlNode.Keys(keys.location(), how.apply(new LinkedHashMap<>(keys.entries())));
   }
 
   /** Returns the text under a key, if there is one. */
@@ -102,7 +102,7 @@ final class YamlTreeTransforms {
 
   /** Creates a text node at another node's location. */
   static YamlNode.Text textAt(YamlNode where, String text) {
-    return new YamlNode.Text(where.place(), text);
+    return new YamlNode.Text(where.location(), text);
   }
 
   /** Visits every mapping with its ancestors, outermost first. */

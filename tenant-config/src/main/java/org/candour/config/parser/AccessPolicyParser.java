@@ -38,7 +38,7 @@ public final class AccessPolicyParser {
   }
 
   private CaseAccessRules.Declaration declaration(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     return new CaseAccessRules.Declaration(
         section.id(),
         section.text("name"),

@@ -95,7 +95,7 @@ final class AnchorParser {
       return referral();
     }
     if (text.startsWith(PLANNED)) {
-      return planned(new YamlNode.Text(of.place(), text.substring(PLANNED.length())));
+      return planned(new YamlNode.Text(of.location(), text.substring(PLANNED.length())));
     }
     Matcher meeting = MEETING.matcher(text);
     return meeting.matches() ? meeting(of, meeting) : event(of);
@@ -114,10 +114,10 @@ final class AnchorParser {
 
   private DeadlineAnchor meeting(YamlNode.Text of, Matcher meeting) {
     String body =
-        context.names().check(SymbolKind.BODY, new YamlNode.Text(of.place(), meeting.group(2)));
+        context.names().check(SymbolKind.BODY, new YamlNode.Text(of.location(), meeting.group(2)));
     DeadlineAnchor after =
         Optional.ofNullable(meeting.group(3))
-            .map(id -> anchor(new YamlNode.Text(of.place(), id)))
+            .map(id -> anchor(new YamlNode.Text(of.location(), id)))
             .orElseGet(this::referral);
     boolean anyOfIts = !meeting.group(1).equals("of");
     String name =
@@ -132,7 +132,7 @@ final class AnchorParser {
     String id = of.text();
     boolean fact = context.names().has(SymbolKind.FACT, id);
     if (fact && steps.has(id)) {
-      context.frameworkErrors().add(of.place(), Kind.NAME_TWICE, id, "a fact", "a step");
+      context.frameworkErrors().add(of.location(), Kind.NAME_TWICE, id, "a fact", "a step");
     } else if (!fact && !steps.has(id)) {
       List<String> all = new ArrayList<>(steps.ids());
       all.addAll(context.factIds());

@@ -32,7 +32,7 @@ record AuditParser(FrameworkParseContext context, Rule ofMatter) {
   }
 
   private AuditRules.Standard question(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     return new AuditRules.Standard(
         new AuditQuestion(
             section.id(),

@@ -41,7 +41,7 @@ public final class CaseDutiesParser {
                 context
                     .frameworkErrors()
                     .add(
-                        section.place(),
+                        section.location(),
                         Kind.NAME_TWICE,
                         section.id(),
                         "a duty of the case",

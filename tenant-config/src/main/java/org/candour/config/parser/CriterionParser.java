@@ -171,7 +171,7 @@ public final class CriterionParser {
                   context
                       .frameworkErrors()
                       .add(
-                          text.place(),
+                          text.location(),
                           Kind.BAD_VALUE,
                           text.text(),
                           "a period such as 24 months or 2 years"));
@@ -303,7 +303,7 @@ public final class CriterionParser {
     if (text.isPresent() && !text.get().text().matches("[0-9]{1,3}")) {
       context
           .frameworkErrors()
-          .add(text.get().place(), Kind.BAD_VALUE, text.get().text(), "a whole number");
+          .add(text.get().location(), Kind.BAD_VALUE, text.get().text(), "a whole number");
       return 1;
     }
     return text.map(t -> Integer.parseInt(t.text())).orElse(1);

@@ -74,7 +74,9 @@ final class ExtensionParser {
       Extension turn = turns.get(i);
       boolean usedUp = turns.get(i - 1).times().isPresent();
       if (!usedUp && !grantsMore(turns.get(i - 1).upTo(), turn.upTo())) {
-        context.frameworkErrors().add(items.items().get(i).place(), Kind.NEVER_NEEDED, turn.who());
+        context
+            .frameworkErrors()
+            .add(items.items().get(i).location(), Kind.NEVER_NEEDED, turn.who());
       }
     }
   }
@@ -85,7 +87,7 @@ final class ExtensionParser {
     }
     try {
       return !before.get().equals(now.get())
-          && !new TimeWindow(before.get(), now.get()).words().isEmpty();
+          && !new TimeWindow(before.get(), now.get()).displayText().isEmpty();
     } catch (IllegalArgumentException e) {
       return false;
     }

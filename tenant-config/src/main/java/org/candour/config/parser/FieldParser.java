@@ -77,26 +77,26 @@ final class FieldParser {
   /** Parses the maximum number of rows in a repeating group. */
   private int maxRows(YamlSection section) {
     Optional<YamlNode.Text> declared = section.optionalText("up to");
-    Optional<Integer> most =
+    Optional<Integer> maximum =
         declared
             .map(YamlNode.Text::text)
             .filter(text -> text.matches("[1-9][0-9]{0,2}"))
             .map(Integer::parseInt)
             .filter(number -> number <= Field.MOST_EVER);
-    if (declared.isPresent() && most.isEmpty()) {
+    if (declared.isPresent() && maximum.isEmpty()) {
       context
           .frameworkErrors()
           .add(
-              declared.get().place(),
+              declared.get().location(),
               Kind.BAD_VALUE,
               declared.get().text(),
               "a whole number from 1 to " + Field.MOST_EVER);
     }
-    return most.orElse(Field.MOST);
+    return maximum.orElse(Field.MOST);
   }
 
   private GroupSubfield part(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     Field field = single(section.id(), section, KeywordSet.KINDS);
     return new GroupSubfield(field, !section.flag("may be left out", false));
   }
@@ -163,7 +163,7 @@ final class FieldParser {
 
   private Option option(YamlSection section, String id, YamlNode label) {
     if (label instanceof YamlNode.Text text) {
-      context.names().checkIdFormat(new YamlNode.Text(text.place(), id));
+      context.names().checkIdFormat(new YamlNode.Text(text.location(), id));
     }
     return new Option(id, section.text(label).map(YamlNode.Text::text).orElse(id));
   }
@@ -178,7 +178,7 @@ final class FieldParser {
       context
           .frameworkErrors()
           .add(
-              answer.place(),
+              answer.location(),
               Kind.NOT_AN_ANSWER,
               answer.text(),
               answers.isEmpty()

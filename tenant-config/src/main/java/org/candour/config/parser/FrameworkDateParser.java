@@ -15,7 +15,7 @@ public final class FrameworkDateParser {
   public static LocalDate parse(YamlNode.Text text, ErrorCollector errors) {
     if (!text.text().matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")) {
       errors.add(
-          text.place(),
+          text.location(),
           Kind.BAD_VALUE,
           text.text(),
           "a date such as 2026-04-01",
@@ -25,7 +25,7 @@ public final class FrameworkDateParser {
     try {
       return LocalDate.parse(text.text());
     } catch (DateTimeException e) {
-      errors.add(text.place(), Kind.NO_SUCH_DAY, text.text());
+      errors.add(text.location(), Kind.NO_SUCH_DAY, text.text());
       return LocalDate.EPOCH;
     }
   }

@@ -18,7 +18,7 @@ public final class FrameworkParseContext {
   private final RuleRegistry rules;
   private final ErrorCollector errors;
   private final Map<String, Field> facts = new LinkedHashMap<>();
-  private final Map<String, Field> appointmentAsks = new LinkedHashMap<>();
+  private final Map<String, Field> appointmentQuestions = new LinkedHashMap<>();
   private final Map<String, String> events = new LinkedHashMap<>();
   private final Map<String, YamlNode.Text> orders = new LinkedHashMap<>();
   private final StandingDutiesParser duties = new StandingDutiesParser(this);
@@ -35,7 +35,7 @@ public final class FrameworkParseContext {
         root.at("reviews")
             .filter(YamlNode.Keys.class::isInstance)
             .map(YamlNode.Keys.class::cast)
-            .orElse(new YamlNode.Keys(root.place(), Map.of()));
+            .orElse(new YamlNode.Keys(root.location(), Map.of()));
   }
 
   public SymbolTable names() {
@@ -88,7 +88,7 @@ public final class FrameworkParseContext {
     Field later = facts.get(fact);
     Field earlier = facts.get(before.text());
     if (later != null && earlier != null && !(isDay(later) && isDay(earlier))) {
-      errors.add(before.place(), Kind.NOT_TOGETHER, "not before", "a fact that is not a date");
+      errors.add(before.location(), Kind.NOT_TOGETHER, "not before", "a fact that is not a date");
     }
   }
 
@@ -97,10 +97,10 @@ public final class FrameworkParseContext {
   }
 
   /** Parses the questions that may be asked about an appointee. */
-  public Map<String, Field> readAppointmentAsks(YamlSection root) {
-    appointmentAsks.putAll(
+  public Map<String, Field> readAppointmentQuestions(YamlSection root) {
+    appointmentQuestions.putAll(
         root.subsections("appointment asks", s -> new FieldParser(this).field(s.id(), s)));
-    return appointmentAsks;
+    return appointmentQuestions;
   }
 
   private Field fact(YamlSection section) {
@@ -130,7 +130,9 @@ public final class FrameworkParseContext {
 
   /** Looks up a case fact or an appointment question, depending on the vocabulary. */
   Optional<Field> field(SymbolKind vocabulary, String id) {
-    return vocabulary == SymbolKind.FACT ? fact(id) : Optional.ofNullable(appointmentAsks.get(id));
+    return vocabulary == SymbolKind.FACT
+        ? fact(id)
+        : Optional.ofNullable(appointmentQuestions.get(id));
   }
 
   java.util.Set<String> factIds() {

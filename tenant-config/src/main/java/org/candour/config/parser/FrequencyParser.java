@@ -50,7 +50,7 @@ public final class FrequencyParser {
   private LocalDate since(YamlNode.Text text) {
     LocalDate day = FrameworkDateParser.parse(text, context.frameworkErrors());
     if (day.getYear() < EventTime.FIRST_YEAR || day.getYear() > EventTime.LAST_YEAR) {
-      context.frameworkErrors().add(text.place(), Kind.NO_SUCH_DAY, text.text());
+      context.frameworkErrors().add(text.location(), Kind.NO_SUCH_DAY, text.text());
       return LocalDate.EPOCH;
     }
     return day;
@@ -115,7 +115,7 @@ public final class FrequencyParser {
     if (!text.text().matches("[1-9][0-9]?")) {
       context
           .frameworkErrors()
-          .add(text.place(), Kind.BAD_VALUE, text.text(), "a whole number from 1 to 99");
+          .add(text.location(), Kind.BAD_VALUE, text.text(), "a whole number from 1 to 99");
       return 1;
     }
     return Integer.parseInt(text.text());

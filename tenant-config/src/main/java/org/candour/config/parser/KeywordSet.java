@@ -218,7 +218,7 @@ public record KeywordSet<T>(Map<String, T> meanings, T otherwise) {
     T meaning = meanings.get(text.text());
     if (meaning == null) {
       errors.add(
-          text.place(),
+          text.location(),
           Kind.NOT_ONE_OF,
           text.text(),
           String.join(", ", meanings.keySet()),

@@ -47,7 +47,7 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
                 context
                     .frameworkErrors()
                     .add(
-                        text.place(),
+                        text.location(),
                         FrameworkError.Kind.BAD_VALUE,
                         text.text(),
                         "2 to 10 capital letters"));
@@ -87,7 +87,7 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
             audit ->
                 new ScrutinyRules(
                     audit.required("submitted at").flatMap(audit::text).map(steps::check),
-                    new QuestionListParser(context).asks(audit, Set.of()),
+                    new QuestionListParser(context).questions(audit, Set.of()),
                     diary))
         .orElse(new ScrutinyRules(Optional.empty(), List.of(), diary));
   }
@@ -128,7 +128,8 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
         fields.stream()
             .filter(
                 field ->
-                    referral.asks().stream().noneMatch(ask -> ask.field().id().equals(field.id())))
+                    referral.questions().stream()
+                        .noneMatch(ask -> ask.field().id().equals(field.id())))
             .map(
                 field ->
                     new PathwayQuestion(
@@ -142,7 +143,7 @@ record MatterParser(FrameworkParseContext context, StepSymbolTable steps) {
         referral.rule(),
         referral.by(),
         referral.facts(),
-        Stream.concat(builtIn, referral.asks().stream()).toList(),
+        Stream.concat(builtIn, referral.questions().stream()).toList(),
         referral.reasonRule());
   }
 }

@@ -58,12 +58,12 @@ final class OwnerParser {
       return new Owner.EachInvolvedAgency("each involved agency");
     }
     if (id.startsWith(EVERY)) {
-      return every(new YamlNode.Text(who.place(), id.substring(EVERY.length())));
+      return every(new YamlNode.Text(who.location(), id.substring(EVERY.length())));
     }
     if (id.startsWith(CHAIR_OF)) {
       String body =
           names.check(
-              SymbolKind.BODY, new YamlNode.Text(who.place(), id.substring(CHAIR_OF.length())));
+              SymbolKind.BODY, new YamlNode.Text(who.location(), id.substring(CHAIR_OF.length())));
       return new Owner.ChairOf(
           body, "the chair of the " + names.displayName(SymbolKind.BODY, body));
     }

@@ -19,7 +19,7 @@ public final class PaperParser {
   }
 
   public Paper paper(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     return new Paper(
         section.id(),
         section.text("name"),

@@ -37,7 +37,7 @@ record PeriodReportParser(FrameworkParseContext context) {
   }
 
   private PeriodReportTemplate.Section section(YamlSection section, List<String> reportCounts) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     List<PeriodReportTemplate.Listing> shows =
         section.texts("shows").stream()
             .map(text -> LISTINGS.of(Optional.of(text), context.frameworkErrors()))

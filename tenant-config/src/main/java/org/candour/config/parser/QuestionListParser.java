@@ -30,18 +30,18 @@ final class QuestionListParser {
   }
 
   /** Parses {@code asks}. A question's {@code for} may name only the given options. */
-  List<PathwayQuestion> asks(YamlSection section, Set<String> options) {
+  List<PathwayQuestion> questions(YamlSection section, Set<String> options) {
     List<Reference> references = new ArrayList<>();
-    Map<String, PathwayQuestion> asks =
+    Map<String, PathwayQuestion> questions =
         section.subsections("asks", s -> ask(s, options, references));
     for (Reference reference : references) {
-      Set<String> others = new HashSet<>(asks.keySet());
+      Set<String> others = new HashSet<>(questions.keySet());
       others.remove(reference.from());
       if (!others.contains(reference.to().text())) {
         context.names().reportUnresolved("question", reference.to(), others);
       }
     }
-    return List.copyOf(asks.values());
+    return List.copyOf(questions.values());
   }
 
   /** One question naming another, which is checked once all of them are read. */
@@ -124,10 +124,10 @@ final class QuestionListParser {
     if (context.fact(section.id()).isPresent()) {
       context
           .frameworkErrors()
-          .add(section.place(), Kind.NAME_TWICE, section.id(), "a fact", "a separate question");
+          .add(section.location(), Kind.NAME_TWICE, section.id(), "a fact", "a separate question");
     }
     if (FieldParser.KEYS.stream().noneMatch(section::peek)) {
-      context.names().check(SymbolKind.FACT, new YamlNode.Text(section.place(), section.id()));
+      context.names().check(SymbolKind.FACT, new YamlNode.Text(section.location(), section.id()));
       return part.placeholder(section.id());
     }
     return part.field(section.id(), section);

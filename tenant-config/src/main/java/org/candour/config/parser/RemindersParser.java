@@ -58,7 +58,10 @@ public final class RemindersParser {
       context
           .frameworkErrors()
           .add(
-              text.get().place(), Kind.BAD_VALUE, text.get().text(), "a whole number from 1 to 99");
+              text.get().location(),
+              Kind.BAD_VALUE,
+              text.get().text(),
+              "a whole number from 1 to 99");
       return 1;
     }
     return text.map(otherText -> Integer.parseInt(otherText.text())).orElse(1);

@@ -30,7 +30,7 @@ record ReportParser(FrameworkParseContext context) {
   }
 
   private ReportTemplate.Section section(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     return new ReportTemplate.Section(
         section.id(),
         section.text("name"),

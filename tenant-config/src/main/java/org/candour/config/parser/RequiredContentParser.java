@@ -27,12 +27,12 @@ record RequiredContentParser(FrameworkParseContext context, Rule rule) {
   private static YamlNode named(YamlNode node) {
     return node instanceof YamlNode.Text
         ? new YamlNode.Keys(
-            node.place(), java.util.Map.of("name", new YamlNode.Entry(node.place(), node)))
+            node.location(), java.util.Map.of("name", new YamlNode.Entry(node.location(), node)))
         : node;
   }
 
   private PathwayQuestion ask(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     Optional<Criterion> when = new CriterionParser(context).parseOptional(section, "when");
     Field field =
         new Field(

@@ -52,7 +52,7 @@ public final class RetentionParser {
   private int months(YamlNode.Text text) {
     Matcher amount = AMOUNT.matcher(text.text());
     if (!amount.matches()) {
-      context.frameworkErrors().add(text.place(), Kind.BAD_VALUE, text.text(), AN_AMOUNT);
+      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), AN_AMOUNT);
       return 1;
     }
     return Integer.parseInt(amount.group(1)) * (amount.group(2).equals("year") ? YEAR : 1);

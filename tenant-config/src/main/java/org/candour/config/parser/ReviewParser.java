@@ -107,7 +107,7 @@ public final class ReviewParser {
         context.rules().of(section),
         new OwnerParser(context).all(section, "by"),
         facts,
-        new QuestionListParser(context).asks(section, Set.of()),
+        new QuestionListParser(context).questions(section, Set.of()),
         section.optionalText("reason").map(context.rules()::resolve));
   }
 }

@@ -61,7 +61,10 @@ public final class RuleRegistry {
     Definition first = definitions.putIfAbsent(id.text(), new Definition(rule, at));
     if (first != null && !first.rule().equals(rule)) {
       errors.add(
-          id.place(), Kind.RULE_TWICE, id.text(), Integer.toString(first.at().place().line()));
+          id.location(),
+          Kind.RULE_TWICE,
+          id.text(),
+          Integer.toString(first.at().location().line()));
     }
   }
 
@@ -69,7 +72,7 @@ public final class RuleRegistry {
   private static YamlNode.Keys ofRule(YamlNode.Keys at) {
     Map<String, YamlNode.Entry> ruleEntries = new LinkedHashMap<>(at.entries());
     ruleEntries.keySet().retainAll(KEYS);
-    return new YamlNode.Keys(at.place(), ruleEntries);
+    return new YamlNode.Keys(at.location(), ruleEntries);
   }
 
   private Rule rule(String id, YamlSection section) {
@@ -101,7 +104,7 @@ public final class RuleRegistry {
           .optionalText("level")
           .map(YamlNode.Text::text)
           .equals(Optional.of(OVERRIDABLE_LEVEL))) {
-        errors.add(post.place(), Kind.SETS_NOTHING_ASIDE, OVERRIDABLE_LEVEL);
+        errors.add(post.location(), Kind.SETS_NOTHING_ASIDE, OVERRIDABLE_LEVEL);
       }
     }
     return posts.isEmpty() ? Optional.empty() : Optional.of(new OverrideAuthority(posts));
@@ -110,7 +113,7 @@ public final class RuleRegistry {
   private Citation citation(YamlNode.Text cites) {
     int comma = cites.text().indexOf(',');
     String document = comma < 0 ? cites.text() : cites.text().substring(0, comma);
-    names.check(SymbolKind.DOCUMENT, new YamlNode.Text(cites.place(), document));
+    names.check(SymbolKind.DOCUMENT, new YamlNode.Text(cites.location(), document));
     return new Citation(
         names.displayName(SymbolKind.DOCUMENT, document),
         comma < 0 ? "" : cites.text().substring(comma + 1).strip());
@@ -128,7 +131,7 @@ public final class RuleRegistry {
     List<String> others =
         section.texts("also carries").stream().map(text -> resolve(text).id().value()).toList();
     if (id.isPresent() && !others.isEmpty()) {
-      beside.add(new AdditionalRules(section.place().path(), id.get().text(), others));
+      beside.add(new AdditionalRules(section.location().path(), id.get().text(), others));
     }
     return id.map(this::resolve);
   }

@@ -33,7 +33,7 @@ public final class StandingDutiesParser {
   }
 
   private RecurringDuty duty(YamlSection section, Optional<String> body) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     FrequencyParser part = new FrequencyParser(context);
     RecurringDuty duty =
         new RecurringDuty(
@@ -56,7 +56,7 @@ public final class StandingDutiesParser {
       context
           .frameworkErrors()
           .add(
-              section.place(),
+              section.location(),
               Kind.NAME_TWICE,
               duty.id(),
               "the duty “" + other.name() + "”",

@@ -99,7 +99,7 @@ final class StepParser {
         common.guard(),
         common.limits(),
         common.owner(),
-        common.asks(),
+        common.questions(),
         answers,
         section.texts("tells").stream().map(new OwnerParser(context)::recipient).toList(),
         byReferral,
@@ -154,7 +154,7 @@ final class StepParser {
       context
           .frameworkErrors()
           .add(
-              given.get().place(),
+              given.get().location(),
               Kind.BAD_VALUE,
               text,
               "“meeting”, or “meeting of” and the id of a group");
@@ -171,7 +171,7 @@ final class StepParser {
                     .check(
                         SymbolKind.BODY,
                         new YamlNode.Text(
-                            given.get().place(), text.substring("meeting of ".length()))));
+                            given.get().location(), text.substring("meeting of ".length()))));
     if (body.isEmpty() || owner instanceof Owner.ByAgency) {
       section.reportError(Kind.NOT_TOGETHER, MET_BY + ": " + text, "who: " + owner.name());
     }
@@ -210,9 +210,9 @@ final class StepParser {
 
   /** Parses the text of the notification email, which requires recipients under {@code tells}. */
   private void notice(YamlSection section) {
-    Optional<String> says = section.optionalText("notice says").map(YamlNode.Text::text);
-    if (says.isPresent()) {
-      mails.put(section.id(), new StepMailSettings(Optional.empty(), says));
+    Optional<String> message = section.optionalText("notice says").map(YamlNode.Text::text);
+    if (message.isPresent()) {
+      mails.put(section.id(), new StepMailSettings(Optional.empty(), message));
       if (!section.peek("tells")) {
         section.reportError(Kind.MISSING, "tells");
       }
@@ -254,7 +254,7 @@ final class StepParser {
         common.guard(),
         common.limits(),
         common.owner(),
-        common.asks(),
+        common.questions(),
         List.copyOf(options.values()),
         ladder(section),
         section.flag("recommends", false),
@@ -282,7 +282,7 @@ final class StepParser {
 
   private DecisionOption choice(YamlNode node) {
     if (node instanceof YamlNode.Text text) {
-      String id = text.place().path().substring(text.place().path().lastIndexOf('.') + 1);
+      String id = text.location().path().substring(text.location().path().lastIndexOf('.') + 1);
       return new DecisionOption(id, text.text(), Optional.empty(), Optional.empty(), Set.of());
     }
     return YamlSection.read(
@@ -317,7 +317,7 @@ final class StepParser {
         common.guard(),
         common.limits(),
         common.owner(),
-        common.asks(),
+        common.questions(),
         section.required("on").flatMap(section::text).map(steps::check).orElse(""),
         List.copyOf(outcomes.values()),
         KeywordSet.SILENCE.of(
@@ -361,7 +361,7 @@ final class StepParser {
   }
 
   private void checkIdentity(YamlSection section) {
-    context.names().checkIdFormat(new YamlNode.Text(section.place(), section.id()));
+    context.names().checkIdFormat(new YamlNode.Text(section.location(), section.id()));
     section.optionalText("event");
   }
 
@@ -379,13 +379,13 @@ final class StepParser {
         new GuardParser(context, steps).guard(section, neededUntil),
         new TimeLimitParser(context, steps).limits(section, rule),
         new OwnerParser(context).who(section),
-        asks(section, rule, options));
+        questions(section, rule, options));
   }
 
   /** Returns the step's questions, followed by its {@code must contain} confirmations. */
-  private List<PathwayQuestion> asks(YamlSection section, Rule rule, Set<String> options) {
+  private List<PathwayQuestion> questions(YamlSection section, Rule rule, Set<String> options) {
     List<PathwayQuestion> all =
-        new ArrayList<>(new QuestionListParser(context).asks(section, options));
+        new ArrayList<>(new QuestionListParser(context).questions(section, options));
     section
         .entries("must contain", node -> new RequiredContentParser(context, rule).ask(node))
         .values()
@@ -407,5 +407,5 @@ final class StepParser {
       StepGuard guard,
       List<TimeLimit> limits,
       Owner owner,
-      List<PathwayQuestion> asks) {}
+      List<PathwayQuestion> questions) {}
 }

@@ -69,7 +69,7 @@ public final class SymbolTable {
     if (id.text().length() > MAX_ID_LENGTH || !SLUG.matcher(id.text()).matches()) {
       String meant = NON_ID_CHARACTERS.matcher(id.text().toLowerCase(Locale.UK)).replaceAll("-");
       errors.add(
-          id.place(),
+          id.location(),
           Kind.BAD_VALUE,
           id.text(),
           "an id made of lower-case letters, digits and hyphens",
@@ -119,8 +119,8 @@ public final class SymbolTable {
    * Looks up an owner's id by display name, with or without an article. Also resolves "chair of" a
    * body.
    */
-  Optional<String> findIdByName(String words) {
-    String plain = plain(words);
+  Optional<String> findIdByName(String text) {
+    String plain = plain(text);
     return plain.startsWith("chair of ")
         ? named(SymbolKind.BODY, plain(plain.substring("chair of ".length())))
             .map("chair of "::concat)
@@ -137,19 +137,19 @@ public final class SymbolTable {
         .findFirst();
   }
 
-  private static String plain(String words) {
-    return words.strip().toLowerCase(Locale.UK).replaceFirst("^(the|an?) ", "");
+  private static String plain(String text) {
+    return text.strip().toLowerCase(Locale.UK).replaceFirst("^(the|an?) ", "");
   }
 
   /** Warns that an item is referred to by its display name instead of its id. */
   void warnNameInsteadOfId(YamlNode.Text words, String id) {
-    errors.add(words.place(), Kind.NAMED_BY_WORDS, words.text(), id);
+    errors.add(words.location(), Kind.NAMED_BY_WORDS, words.text(), id);
   }
 
   /** Reports an unresolved reference, with suggestions. */
   public void reportUnresolved(String what, YamlNode.Text id, Set<String> known) {
     if (errors.isFull()) {
-      errors.add(id.place(), Kind.DANGLING, what, id.text());
+      errors.add(id.location(), Kind.DANGLING, what, id.text());
       return;
     }
     String near = errors.nearest(id.text(), known);
@@ -160,7 +160,7 @@ public final class SymbolTable {
             .findFirst()
             .orElse("");
     String all = known.size() > MAX_CANDIDATES ? "" : String.join(", ", new TreeSet<>(known));
-    errors.add(id.place(), Kind.DANGLING, what, id.text(), near, other, all);
+    errors.add(id.location(), Kind.DANGLING, what, id.text(), near, other, all);
   }
 
   /** Returns the display name of each id of a kind. */

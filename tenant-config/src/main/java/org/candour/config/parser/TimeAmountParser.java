@@ -113,7 +113,7 @@ final class TimeAmountParser {
   }
 
   private void reportInvalid(YamlNode.Text text, String form, String meant) {
-    context.frameworkErrors().add(text.place(), Kind.BAD_VALUE, text.text(), form, meant);
+    context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), form, meant);
   }
 
   /** Builds a window, reporting an error if it closes before it opens. */
@@ -121,7 +121,7 @@ final class TimeAmountParser {
     try {
       return new TimeWindow(opens, closes);
     } catch (IllegalArgumentException e) {
-      context.frameworkErrors().add(text.place(), Kind.EMPTY_WINDOW, text.text());
+      context.frameworkErrors().add(text.location(), Kind.EMPTY_WINDOW, text.text());
       return new TimeWindow(new Days(0), new Days(0));
     }
   }
@@ -147,7 +147,7 @@ final class TimeAmountParser {
   Optional<Limit> target(YamlNode.Text text) {
     Optional<Limit> aim = day(text.text()).or(() -> amount(text.text()));
     if (aim.isEmpty() && !text.text().equals("yes") && !text.text().equals("no")) {
-      context.frameworkErrors().add(text.place(), Kind.BAD_VALUE, text.text(), A_TARGET);
+      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), A_TARGET);
     }
     return aim;
   }
@@ -172,7 +172,7 @@ final class TimeAmountParser {
                         ? plain(text.text())
                         : Optional.empty());
     if (period.isEmpty()) {
-      context.frameworkErrors().add(text.place(), Kind.BAD_VALUE, text.text(), AN_INTERVAL);
+      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), AN_INTERVAL);
     }
     return new Recurrence(period.orElse(new Months(1, false)), fromTheLast);
   }
@@ -198,7 +198,7 @@ final class TimeAmountParser {
     Optional<LocalDate> first = day(text, once.group(1), once.group(2), once.group(3));
     Optional<LocalDate> last = day(text, once.group(4), once.group(5), once.group(6));
     if (first.isPresent() && last.isPresent() && last.get().isBefore(first.get())) {
-      context.frameworkErrors().add(text.place(), Kind.EMPTY_WINDOW, text.text());
+      context.frameworkErrors().add(text.location(), Kind.EMPTY_WINDOW, text.text());
     }
     return new BlackoutDays.Once(first.orElse(LocalDate.EPOCH), last.orElse(LocalDate.EPOCH));
   }
@@ -207,7 +207,9 @@ final class TimeAmountParser {
     try {
       return Optional.of(LocalDate.of(Integer.parseInt(year), month(month), Integer.parseInt(day)));
     } catch (DateTimeException e) {
-      context.frameworkErrors().add(text.place(), Kind.NO_SUCH_DAY, day + " " + month + " " + year);
+      context
+          .frameworkErrors()
+          .add(text.location(), Kind.NO_SUCH_DAY, day + " " + month + " " + year);
       return Optional.empty();
     }
   }
@@ -216,7 +218,7 @@ final class TimeAmountParser {
   private BlackoutDays.EachYear eachYear(YamlNode.Text text) {
     Matcher both = TWO_DAYS.matcher(text.text());
     if (!both.matches()) {
-      context.frameworkErrors().add(text.place(), Kind.BAD_VALUE, text.text(), DAYS_OF_YEAR);
+      context.frameworkErrors().add(text.location(), Kind.BAD_VALUE, text.text(), DAYS_OF_YEAR);
       return new BlackoutDays.EachYear(NO_DAY, NO_DAY);
     }
     return new BlackoutDays.EachYear(
@@ -227,7 +229,7 @@ final class TimeAmountParser {
     try {
       return MonthDay.of(month(month), Integer.parseInt(day));
     } catch (DateTimeException e) {
-      context.frameworkErrors().add(text.place(), Kind.NO_SUCH_DAY, day + " " + month);
+      context.frameworkErrors().add(text.location(), Kind.NO_SUCH_DAY, day + " " + month);
       return NO_DAY;
     }
   }

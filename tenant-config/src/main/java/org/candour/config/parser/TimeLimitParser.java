@@ -125,7 +125,8 @@ final class TimeLimitParser {
       TimeLimitShape sooner = new TimeLimitShape.Within(aim.get(), within.anchor());
       targets.add(new TimeLimit(limit.rule(), sooner, true, none(), limit.onlyWhen()));
     } catch (IllegalArgumentException e) {
-      section.reportError(Kind.TARGET_TOO_LATE, aim.get().words(), within.limit().words());
+      section.reportError(
+          Kind.TARGET_TOO_LATE, aim.get().displayText(), within.limit().displayText());
     }
     return false;
   }
@@ -212,7 +213,7 @@ final class TimeLimitParser {
       return limit; // Zero is also the fallback for an unparseable amount.
     }
     if (!OfficeDaysCount.inWorkingDays(limit)) {
-      section.reportError(Kind.NOT_TOGETHER, OFFICE, limit.words());
+      section.reportError(Kind.NOT_TOGETHER, OFFICE, limit.displayText());
       return limit;
     }
     return new OfficeDaysCount(limit);
@@ -278,7 +279,7 @@ final class TimeLimitParser {
     Limit limit = officeDays(section, amount);
     boolean including = section.flag("including the day", false);
     if (including && limit.endsAtExactTime()) {
-      section.reportError(Kind.NOT_TOGETHER, "including the day", limit.words());
+      section.reportError(Kind.NOT_TOGETHER, "including the day", limit.displayText());
       return limit;
     }
     return including ? new InclusiveLimit(limit) : limit;
@@ -287,7 +288,7 @@ final class TimeLimitParser {
   private Limit byTime(YamlSection section, Limit limit) {
     Optional<LocalTime> time = section.optionalText("by time").flatMap(amounts::time);
     if (time.isPresent() && limit.endsAtExactTime()) {
-      section.reportError(Kind.NOT_TOGETHER, "by time", limit.words());
+      section.reportError(Kind.NOT_TOGETHER, "by time", limit.displayText());
       return limit;
     }
     return time.<Limit>map(at -> new UntilTime(limit, at)).orElse(limit);

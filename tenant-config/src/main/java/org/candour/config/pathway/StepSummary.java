@@ -80,7 +80,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
 
   /** Returns the number of questions in words; empty if there are none. */
   public String form() {
-    return step.asks().isEmpty() ? "" : questions(step.asks().size());
+    return step.questions().isEmpty() ? "" : questions(step.questions().size());
   }
 
   /** Says who can refer a case for a review type. */
@@ -92,7 +92,7 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   /** Counts the case details and questions on a review type's referral form. */
   public static int referralQuestions(ReviewType review) {
     Set<String> ids = new HashSet<>(review.referral().facts());
-    review.referral().asks().forEach(question -> ids.add(question.field().id()));
+    review.referral().questions().forEach(question -> ids.add(question.field().id()));
     return ids.size();
   }
 
@@ -110,7 +110,9 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
   }
 
   public static String quorum(Quorum quorum) {
-    return quorum instanceof QuorumNotSet unset && !unset.adopted() ? NOT_SET : quorum.words();
+    return quorum instanceof QuorumNotSet unset && !unset.adopted()
+        ? NOT_SET
+        : quorum.displayText();
   }
 
   /** Returns those notified; empty if the step is not a notice. */
@@ -152,22 +154,22 @@ public record StepSummary(Framework framework, ReviewType review, Step step) {
     if (shape instanceof TimeLimitShape.Within within) {
       return within(within);
     } else if (shape instanceof TimeLimitShape.Between between) {
-      return between.window().words() + " after " + event(between.anchor());
+      return between.window().displayText() + " after " + event(between.anchor());
     } else if (shape instanceof TimeLimitShape.Earliest earliest) {
       return Sentence.or(earliest.of().stream().map(this::within).toList())
           + ", whichever is first";
     } else if (shape instanceof TimeLimitShape.Ahead ahead) {
       return amount(ahead.gap().gap()) + " before " + event(ahead.anchor());
     } else if (shape instanceof TimeLimitShape.Again again) {
-      return again.recurrence().words();
+      return again.recurrence().displayText();
     } else if (shape instanceof TimeLimitShape.SetByCase) {
       return "set for each case";
     }
-    return shape.describe(this::quoted).says().replaceFirst("^It ", "").replaceFirst("\\.$", "");
+    return shape.describe(this::quoted).message().replaceFirst("^It ", "").replaceFirst("\\.$", "");
   }
 
   private static String amount(Limit limit) {
-    return limit.skippingClosures().words();
+    return limit.skippingClosures().displayText();
   }
 
   private String within(TimeLimitShape.Within within) {

@@ -75,7 +75,7 @@ final class BodyChapterBuilder {
             programme.rule(),
             "Meetings",
             "It meets "
-                + programme.words()
+                + programme.displayText()
                 + GeneralChaptersBuilder.since(programme.since())
                 + ".");
   }
@@ -91,7 +91,7 @@ final class BodyChapterBuilder {
         .addStatement(
             item.rule(),
             "Standing agenda items",
-            item.words()
+            item.displayText()
                 + (!item.lists().isEmpty()
                     ? ", when there is a review to list"
                     : months.isEmpty() ? ", at every meeting" : ", in " + Sentence.and(months)));
@@ -188,7 +188,7 @@ final class BodyChapterBuilder {
     RuleDescription description =
         body.chair().describe(displayNames.register(), displayNames.facts());
     if (body.chair() instanceof ChairNotSet) {
-      clauses.forKey("chair").addNotSet(rule(), "Chair", description.says());
+      clauses.forKey("chair").addNotSet(rule(), "Chair", description.message());
     } else {
       clauses
           .forKey("chair")
@@ -211,10 +211,10 @@ final class BodyChapterBuilder {
       this.clauses
           .forKey("recommended quorum")
           .addStatement(
-              rule(), topic, ADOPTED + recommended.get().says(), recommended.get().parts());
+              rule(), topic, ADOPTED + recommended.get().message(), recommended.get().parts());
       return;
     }
-    clauses.addNotSet(rule(), topic, QuorumNotSet.silent().words());
+    clauses.addNotSet(rule(), topic, QuorumNotSet.silent().displayText());
     recommended.ifPresent(
         description ->
             this.clauses
@@ -222,7 +222,7 @@ final class BodyChapterBuilder {
                 .addStatement(
                     rule(),
                     topic,
-                    "Recommended: " + description.says() + BINDS,
+                    "Recommended: " + description.message() + BINDS,
                     description.parts()));
   }
 
@@ -232,14 +232,14 @@ final class BodyChapterBuilder {
         " Only members and their deputies count, and each person counts once."
             + FrameworkDisplayNames.online(quorum);
     return quorum.parts().isEmpty()
-        ? RuleDescription.of(quorum.words() + who)
+        ? RuleDescription.of(quorum.displayText() + who)
         : new RuleDescription(
             "All of these must be met." + who, parts(quorum).map(RuleDescription::of).toList());
   }
 
   private static Stream<String> parts(Quorum quorum) {
     return quorum.parts().isEmpty()
-        ? Stream.of(quorum.words())
+        ? Stream.of(quorum.displayText())
         : quorum.parts().stream().flatMap(BodyChapterBuilder::parts);
   }
 
@@ -247,7 +247,8 @@ final class BodyChapterBuilder {
     if (voting instanceof VotingNotSet silence) {
       notSet(clauses, silence, topic);
     } else {
-      clauses.addStatement(rule.orElseGet(this::rule), topic, voting.words(), weights(voting));
+      clauses.addStatement(
+          rule.orElseGet(this::rule), topic, voting.displayText(), weights(voting));
       if (voting instanceof CastingVote casting && casting.onlyWhen().isPresent()) {
         clauses
             .forKey("casting vote.when")
@@ -269,16 +270,19 @@ final class BodyChapterBuilder {
       this.clauses
           .forKey("recommended way to decide")
           .addStatement(
-              rule(), topic, ADOPTED + recommended.get().words(), weights(recommended.get()));
+              rule(), topic, ADOPTED + recommended.get().displayText(), weights(recommended.get()));
       return;
     }
-    clauses.addNotSet(rule(), topic, VotingNotSet.silent().words());
+    clauses.addNotSet(rule(), topic, VotingNotSet.silent().displayText());
     recommended.ifPresent(
         voting ->
             this.clauses
                 .forKey("recommended way to decide")
                 .addStatement(
-                    rule(), topic, "Recommended: " + voting.words() + BINDS, weights(voting)));
+                    rule(),
+                    topic,
+                    "Recommended: " + voting.displayText() + BINDS,
+                    weights(voting)));
   }
 
   private List<RuleDescription> weights(Voting voting) {

@@ -58,32 +58,32 @@ final class ClauseCollector {
     return at;
   }
 
-  void addStatement(Rule rule, String topic, String says) {
-    addStatement(rule, topic, RuleDescription.of(says));
+  void addStatement(Rule rule, String topic, String message) {
+    addStatement(rule, topic, RuleDescription.of(message));
   }
 
-  void addStatement(Rule rule, String topic, String says, List<RuleDescription> parts) {
-    addStatement(rule, topic, new RuleDescription(says, parts));
+  void addStatement(Rule rule, String topic, String message, List<RuleDescription> parts) {
+    addStatement(rule, topic, new RuleDescription(message, parts));
   }
 
   void addStatement(Rule rule, String topic, RuleDescription description) {
-    boolean whole = description.parts().isEmpty() && !description.says().matches("(?s).*[.!?]");
+    boolean whole = description.parts().isEmpty() && !description.message().matches("(?s).*[.!?]");
     add(
         rule,
         new PolicyStatement(
-            topic, description.says() + (whole ? "." : ""), description.parts(), false, at));
+            topic, description.message() + (whole ? "." : ""), description.parts(), false, at));
   }
 
   /** Adds a statement that the framework sets nothing here. */
-  void addNotSet(Rule rule, String topic, String says) {
-    add(rule, new PolicyStatement(topic, says, List.of(), true, at));
+  void addNotSet(Rule rule, String topic, String message) {
+    add(rule, new PolicyStatement(topic, message, List.of(), true, at));
   }
 
   /** Adds a statement unless the rule already has the same one in this chapter. */
   private void add(Rule rule, PolicyStatement statement) {
     List<PolicyStatement> policyStatements =
         statementsByRule.computeIfAbsent(rule, r -> new ArrayList<>());
-    if (policyStatements.stream().noneMatch(statement::says)) {
+    if (policyStatements.stream().noneMatch(statement::message)) {
       policyStatements.add(statement);
     }
   }

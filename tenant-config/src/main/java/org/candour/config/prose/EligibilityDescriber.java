@@ -27,7 +27,7 @@ record EligibilityDescriber(
                 clauses
                     .forKey("not if")
                     .addStatement(exclusion.rule().orElse(rule), TOPIC, excluded(exclusion)));
-    if (!eligibility.asks().isEmpty()) {
+    if (!eligibility.questions().isEmpty()) {
       clauses.forKey("appointment asks").addStatement(rule, TOPIC, declared());
     }
     if (!eligibility.by().isEmpty()) {
@@ -40,7 +40,7 @@ record EligibilityDescriber(
     return Stream.concat(
         eligibility.notIf().stream().map(this::excluded),
         Stream.concat(
-            eligibility.asks().isEmpty() ? Stream.empty() : Stream.of(declared()),
+            eligibility.questions().isEmpty() ? Stream.empty() : Stream.of(declared()),
             eligibility.by().isEmpty() ? Stream.empty() : Stream.of(appointedBy())));
   }
 
@@ -66,7 +66,7 @@ record EligibilityDescriber(
 
   private RuleDescription declared() {
     List<RuleDescription> questions =
-        eligibility.asks().stream()
+        eligibility.questions().stream()
             .map(id -> RuleDescription.of(displayNames.declared().nameOf(id)))
             .toList();
     return new RuleDescription(

@@ -63,14 +63,16 @@ record EscalationChapterBuilder(FrameworkDisplayNames displayNames) {
   }
 
   /** Names who settles a level. A body does so at a meeting, as for any decision. */
-  private static String describeResolver(Owner who) {
-    return who instanceof Owner.OfBody ? who.said() + ", at a meeting" : who.said();
+  private static String describeResolver(Owner owner) {
+    return owner instanceof Owner.OfBody
+        ? owner.displayText() + ", at a meeting"
+        : owner.displayText();
   }
 
   private static void within(EscalationPath path, ClauseCollector clauses) {
     for (int i = 0; i < path.levels().size(); i++) {
       EscalationPath.EscalationLevel rung = path.levels().get(i);
-      String who = Sentence.or(rung.routes().stream().map(r -> r.owner().said()).toList());
+      String who = Sentence.or(rung.routes().stream().map(r -> r.owner().displayText()).toList());
       Rule rule = rung.rule().orElse(path.rule());
       rung.within()
           .ifPresent(
@@ -78,7 +80,11 @@ record EscalationChapterBuilder(FrameworkDisplayNames displayNames) {
                   clauses.addStatement(
                       rule,
                       path.name(),
-                      "Once it is escalated to " + who + ", they have " + limit.words() + "."));
+                      "Once it is escalated to "
+                          + who
+                          + ", they have "
+                          + limit.displayText()
+                          + "."));
       if (rung.within().isEmpty() && rung.rule().isPresent()) {
         clauses.addStatement(rule, path.name(), "It is escalated to " + who + ".");
       }
@@ -101,7 +107,7 @@ record EscalationChapterBuilder(FrameworkDisplayNames displayNames) {
         "While “" + path.name() + "” is unresolved, these are not allowed:",
         what);
     if (!block.openedBy().isEmpty()) {
-      List<String> who = block.openedBy().stream().map(Owner::said).toList();
+      List<String> who = block.openedBy().stream().map(Owner::displayText).toList();
       clauses.addStatement(
           block.rule(),
           "While it is unresolved",

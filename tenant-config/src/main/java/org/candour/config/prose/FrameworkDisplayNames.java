@@ -33,7 +33,7 @@ record FrameworkDisplayNames(Framework framework) {
 
   /** Returns the vocabulary of an appointee's declarations. */
   Vocabulary declared() {
-    return new Names(framework.appointmentAsks());
+    return new Names(framework.appointmentQuestions());
   }
 
   Register register() {
@@ -81,8 +81,8 @@ record FrameworkDisplayNames(Framework framework) {
     return Sentence.or(Stream.concat(known, others).map(FrameworkDisplayNames::quoted).toList());
   }
 
-  static String quoted(String words) {
-    return "“" + words + "”";
+  static String quoted(String text) {
+    return "“" + text + "”";
   }
 
   String tag(String id) {
@@ -127,7 +127,7 @@ record FrameworkDisplayNames(Framework framework) {
 
   /** Joins the owners' names with "or". */
   static String anyOf(List<Owner> owners) {
-    return Sentence.or(owners.stream().map(Owner::said).toList());
+    return Sentence.or(owners.stream().map(Owner::displayText).toList());
   }
 
   /**
@@ -137,9 +137,9 @@ record FrameworkDisplayNames(Framework framework) {
   static String online(Quorum quorum) {
     return quorum
         .remoteRule()
-        .map(RemoteAttendanceRule::words)
-        .filter(says -> !says.isEmpty())
-        .map(says -> " " + says)
+        .map(RemoteAttendanceRule::displayText)
+        .filter(message -> !message.isEmpty())
+        .map(message -> " " + message)
         .orElse("");
   }
 }

@@ -35,9 +35,9 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
                           clauseCollector.addStatement(
                               duty.rule(),
                               duty.name(),
-                              Sentence.capitalise(duty.owner().said())
+                              Sentence.capitalise(duty.owner().displayText())
                                   + " must do this "
-                                  + frequency.words()
+                                  + frequency.displayText()
                                   + since(duty.since())
                                   + "."));
               duty.opens()
@@ -107,17 +107,17 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
                     rule,
                     "Requests for access to a case",
                     "Requests are decided by the business unit or "
-                        + Sentence.or(access.answeredBy().stream().map(Owner::said).toList())
+                        + Sentence.or(access.answeredBy().stream().map(Owner::displayText).toList())
                         + ".");
               }
               access
                   .atMost()
                   .ifPresent(
-                      most ->
+                      maximum ->
                           clauses.addStatement(
                               rule,
                               "Requests for access to a case",
-                              "Access is granted for " + most.words() + " at most."));
+                              "Access is granted for " + maximum.displayText() + " at most."));
             });
     access
         .declarations()
@@ -187,7 +187,7 @@ record GeneralChaptersBuilder(FrameworkDisplayNames displayNames) {
               paper.name(),
               "It can only be seen by:",
               paper.seenBy().stream()
-                  .map(access -> RuleDescription.of(access.words(id -> step(paper, id))))
+                  .map(access -> RuleDescription.of(access.displayText(id -> step(paper, id))))
                   .toList());
     }
   }

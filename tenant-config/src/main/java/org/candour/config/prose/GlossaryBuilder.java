@@ -61,7 +61,7 @@ record GlossaryBuilder(FrameworkDisplayNames displayNames) {
     terms.add(
         new Term(
             "Numbered days",
-            "Where a rule refers to a numbered day, " + f.counting().words() + ".",
+            "Where a rule refers to a numbered day, " + f.counting().displayText() + ".",
             f.assumedCounting(),
             "calendar"));
     return terms;

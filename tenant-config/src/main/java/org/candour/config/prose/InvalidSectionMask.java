@@ -53,7 +53,7 @@ public final class InvalidSectionMask {
 
   /** Returns an error's path. For a missing key, this is the path it would have. */
   private static String path(FrameworkError error) {
-    String at = error.place().path();
+    String at = error.location().path();
     return switch (error.kind()) {
       case MISSING, NO_PARTS -> (at.isEmpty() ? "" : at + ".") + error.arguments().get(0);
       case QUORUM_NOT_SAID -> at + ".quorum";

@@ -48,7 +48,7 @@ record MatterDescriber(ReviewType type, MatterType matter) {
                     "next agenda",
                     FrameworkDisplayNames.quoted(step.name())
                         + " goes on the next agenda of "
-                        + step.owner().said()
+                        + step.owner().displayText()
                         + " as soon as it is needed."));
     ScrutinyRules.reportStep(type)
         .ifPresent(
@@ -56,7 +56,7 @@ record MatterDescriber(ReviewType type, MatterType matter) {
                 say(
                     clauses,
                     "scrutiny audit",
-                    Sentence.capitalise(step.owner().said())
+                    Sentence.capitalise(step.owner().displayText())
                         + " audits a random sample of decided cases. The worksheet for each case asks "
                         + Sentence.and(
                             ScrutinyRules.worksheet(type).stream()

@@ -43,7 +43,7 @@ record PeriodReportDescriber(
     append(text, " It counts the answers to ", section.questions().stream().map(this::question));
     append(text, " Its figures cover only ", section.counts().stream().map(this::typeName));
     append(text, " It lists each ", section.registers().stream().map(this::typeName));
-    append(text, " It is usually written by ", section.author().map(Owner::said).stream());
+    append(text, " It is usually written by ", section.author().map(Owner::displayText).stream());
     section.hint().ifPresent(hint -> text.append(" Guidance: ").append(hint));
     return RuleDescription.of(text.toString());
   }

@@ -318,7 +318,7 @@ public record PolicyChanges(List<Changed> all) {
   private static List<String> rule(Rule rule) {
     return Stream.of(
             Stream.of(
-                "“" + rule.says() + "” " + PolicyClause.describeSource(rule),
+                "“" + rule.text() + "” " + PolicyClause.describeSource(rule),
                 PolicyClause.describeEnforcement(rule)),
             rule.assumed().map(reading -> "Assumption: " + reading).stream())
         .flatMap(lines -> lines)

@@ -28,7 +28,7 @@ public record PolicyClause(
       case REFUSE -> "Required";
       case REFUSE_UNLESS_REASON ->
           "Required, unless a reason is given"
-              + rule.setAside().map(who -> " by the " + who.words()).orElse("");
+              + rule.setAside().map(authority -> " by the " + authority.displayText()).orElse("");
       case WARN -> "Flagged if not followed";
       case REMIND -> "Reminders only";
       case INFORM -> "For information";
@@ -39,6 +39,6 @@ public record PolicyClause(
   public static String describeSource(Rule rule) {
     return (rule.national() ? "National rule. " : "")
         + rule.departure().map(reason -> "Changed locally: “" + reason + "” ").orElse("")
-        + rule.cites().words();
+        + rule.cites().displayText();
   }
 }

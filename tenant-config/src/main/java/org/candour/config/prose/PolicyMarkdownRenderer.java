@@ -62,7 +62,7 @@ public final class PolicyMarkdownRenderer {
   private void statement(PolicyStatement statement, boolean sameTopic) {
     line(
         (sameTopic || statement.topic().isEmpty() ? "" : "**" + escape(statement.topic()) + ".** ")
-            + escape(statement.says()));
+            + escape(statement.message()));
     if (!statement.parts().isEmpty()) {
       line(list(statement.parts(), ""));
     }
@@ -70,7 +70,7 @@ public final class PolicyMarkdownRenderer {
 
   private static String list(List<RuleDescription> parts, String indent) {
     return parts.stream()
-        .map(part -> indent + "- " + escape(part.says()) + below(part, indent))
+        .map(part -> indent + "- " + escape(part.message()) + below(part, indent))
         .collect(Collectors.joining("\n"));
   }
 
@@ -85,7 +85,7 @@ public final class PolicyMarkdownRenderer {
             + "** ("
             + PolicyClause.describeEnforcement(rule)
             + "): "
-            + escape(rule.says())
+            + escape(rule.text())
             + " *"
             + escape(PolicyClause.describeSource(rule))
             + "*"

@@ -126,7 +126,8 @@ public final class PolicySearch {
 
   private static String text(Rule rule) {
     return Stream.concat(
-            Stream.of(rule.says(), rule.cites().words() + " (rule " + rule.id().value() + ")."),
+            Stream.of(
+                rule.text(), rule.cites().displayText() + " (rule " + rule.id().value() + ")."),
             rule.assumed().stream())
         .collect(Collectors.joining(" "));
   }

@@ -8,24 +8,24 @@ import org.candour.domain.rule.RuleDescription;
  * One sentence about the policy.
  *
  * @param topic a short heading, such as "Who sits"
- * @param says the sentence, or the lead-in to its list
+ * @param message the sentence, or the lead-in to its list
  * @param silent whether it states that the framework sets nothing
  * @param at the document path that it comes from, or where the missing setting would go
  */
 public record PolicyStatement(
-    String topic, String says, List<RuleDescription> parts, boolean silent, String at) {
+    String topic, String message, List<RuleDescription> parts, boolean silent, String at) {
   public PolicyStatement {
     parts = List.copyOf(parts);
   }
 
   /** Returns whether the two have the same content, ignoring their paths. */
-  boolean says(PolicyStatement other) {
-    return topic.equals(other.topic) && says.equals(other.says) && parts.equals(other.parts);
+  boolean message(PolicyStatement other) {
+    return topic.equals(other.topic) && message.equals(other.message) && parts.equals(other.parts);
   }
 
   /** Returns the lead-in followed by one line for each list item. */
   public Stream<String> lines() {
-    return Stream.concat(Stream.of(says), parts.stream().map(RuleDescription::line));
+    return Stream.concat(Stream.of(message), parts.stream().map(RuleDescription::line));
   }
 
   /** Joins a lead-in and its list items into one line. */

@@ -62,7 +62,7 @@ record PublicationDescriber(ReviewType type, Step step, ClauseCollector clauses)
                 .map(
                     period ->
                         "It stays public for at least "
-                            + period.words()
+                            + period.displayText()
                             + ", unless it has to be withdrawn urgently.")
                 .orElse("It can be withdrawn at any time, with a reason."));
   }

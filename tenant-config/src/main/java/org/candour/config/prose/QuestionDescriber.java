@@ -25,20 +25,20 @@ import org.candour.domain.rule.Sentence;
  */
 record QuestionDescriber(
     FrameworkDisplayNames displayNames,
-    List<PathwayQuestion> asks,
+    List<PathwayQuestion> questions,
     List<Option> options,
     UnaryOperator<String> stepNames) {
   private static final String TOPIC = "Questions";
 
   /** Describes questions that refer to no step. */
   QuestionDescriber(
-      FrameworkDisplayNames displayNames, List<PathwayQuestion> asks, List<Option> options) {
-    this(displayNames, asks, options, UnaryOperator.identity());
+      FrameworkDisplayNames displayNames, List<PathwayQuestion> questions, List<Option> options) {
+    this(displayNames, questions, options, UnaryOperator.identity());
   }
 
   void addTo(ClauseCollector clauses, Rule otherwise) {
     Map<Optional<Rule>, List<PathwayQuestion>> byRule =
-        asks.stream()
+        questions.stream()
             .collect(
                 Collectors.groupingBy(
                     PathwayQuestion::rule, LinkedHashMap::new, Collectors.toList()));
@@ -92,7 +92,7 @@ record QuestionDescriber(
         + listed("; its template has the headings ", rules.template().stream())
         + listed(
             "; it is needed only if it stands in for an answer to ",
-            asks.stream()
+            questions.stream()
                 .map(PathwayQuestion::field)
                 .filter(field -> rules.covers().contains(field.id()))
                 .map(Field::label))
@@ -109,7 +109,7 @@ record QuestionDescriber(
   }
 
   private String alternative(PathwayQuestion question) {
-    return asks.stream()
+    return questions.stream()
         .map(PathwayQuestion::field)
         .filter(other -> question.unlessAnswered().filter(other.id()::equals).isPresent())
         .map(

@@ -60,7 +60,10 @@ record ReportChapterBuilder(
             rule,
             "Sign-off",
             "It is signed off by "
-                + report.signer().map(Owner::said).orElse("the chair of the meeting that decided")
+                + report
+                    .signer()
+                    .map(Owner::displayText)
+                    .orElse("the chair of the meeting that decided")
                 + ".");
     clauses
         .forKey("sections")

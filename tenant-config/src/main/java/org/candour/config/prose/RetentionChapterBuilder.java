@@ -70,7 +70,7 @@ record RetentionChapterBuilder(FrameworkDisplayNames displayNames) {
     clauses.addStatement(
         retentionPeriod.rule(),
         topic,
-        what + " is kept for " + retentionPeriod.words() + " after " + from + THEN);
+        what + " is kept for " + retentionPeriod.displayText() + " after " + from + THEN);
   }
 
   private String describeCases(RetentionPeriod retentionPeriod) {

@@ -168,7 +168,8 @@ record ReviewChapterBuilder(FrameworkDisplayNames displayNames, ReviewType type)
                 clauses
                     .forKey("reason")
                     .addStatement(rule, "Questions", "The referral must give a reason."));
-    new QuestionDescriber(displayNames, referral.asks(), List.of()).addTo(clauses, referral.rule());
+    new QuestionDescriber(displayNames, referral.questions(), List.of())
+        .addTo(clauses, referral.rule());
     return new PolicyChapter(
         id() + "-referral",
         type.isMatter() ? "Opening" : "Referral",

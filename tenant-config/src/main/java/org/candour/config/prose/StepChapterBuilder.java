@@ -63,7 +63,8 @@ final class StepChapterBuilder {
                 GeneralChaptersBuilder.reminders(
                     "The person responsible", schedule, clauses.forKey("reminders")));
     new StepOutcomeDescriber(displayNames, type, step, clauses).addStatements();
-    new QuestionDescriber(displayNames, step.asks(), StepOutcomeDescriber.of(step), this::stepName)
+    new QuestionDescriber(
+            displayNames, step.questions(), StepOutcomeDescriber.of(step), this::stepName)
         .addTo(clauses, rule);
     presentation();
     return new PolicyChapter(
@@ -206,7 +207,7 @@ final class StepChapterBuilder {
   }
 
   private void who() {
-    String who = step.owner().said();
+    String who = step.owner().displayText();
     if (step instanceof Step.Obligation duty) {
       clauses.forKey("who").addStatement(rule, "Responsibility", duty(who));
       if (duty.byReferral()) {
@@ -278,13 +279,13 @@ final class StepChapterBuilder {
       type.mails(step.id())
           .notice()
           .ifPresent(
-              says ->
+              message ->
                   clauses
                       .forKey("notice says")
                       .addStatement(
                           rule,
                           "Notifications",
-                          "The email says: " + FrameworkDisplayNames.quoted(says) + "."));
+                          "The email says: " + FrameworkDisplayNames.quoted(message) + "."));
     } else if (step instanceof Step.Decision decision) {
       clauses
           .forKey("who")

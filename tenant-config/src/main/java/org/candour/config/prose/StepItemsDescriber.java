@@ -42,7 +42,7 @@ record StepItemsDescriber(Step step, ClauseCollector clauses) {
                     "Only the candidate named under "
                         + FrameworkDisplayNames.quoted(question.field().label())
                         + " can be appointed."));
-    step.asks().stream()
+    step.questions().stream()
         .filter(question -> !items.shows(question))
         .forEach(
             question ->

@@ -31,7 +31,7 @@ record StepLimitDescriber(
     RuleDescription of = limit.shape().describe(stepName);
     RuleDescription description =
         new RuleDescription(
-            of.says()
+            of.message()
                 + (limit.target()
                     ? " This is a target, so missing it is shown but does not count as overdue."
                     : ""),
@@ -66,12 +66,15 @@ record StepLimitDescriber(
                 ? "The deadline is set by " + who
                 : who(extension.by()) + " may extend it" + (first ? "" : " further"))
             + extension.times().map(StepLimitDescriber::times).orElse("")
-            + extension.ceiling().map(most -> ", by up to " + most.words() + " in total").orElse("")
+            + extension
+                .ceiling()
+                .map(maximum -> ", by up to " + maximum.displayText() + " in total")
+                .orElse("")
             + (sets ? ", giving a reason." : ", giving a new date and a reason."));
   }
 
-  private static String times(int most) {
-    return most == 1 ? " once" : most == 2 ? " twice" : " " + most + " times";
+  private static String times(int maximum) {
+    return maximum == 1 ? " once" : maximum == 2 ? " twice" : " " + maximum + " times";
   }
 
   private static String who(List<Owner> by) {

@@ -192,7 +192,7 @@ record StepOutcomeDescriber(
             .addStatement(
                 choice.rule().get(),
                 OUTCOMES,
-                "This option is available: " + description.says(),
+                "This option is available: " + description.message(),
                 description.parts());
       } else {
         plain.add(description);

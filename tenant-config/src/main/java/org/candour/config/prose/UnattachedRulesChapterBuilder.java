@@ -46,11 +46,11 @@ final class UnattachedRulesChapterBuilder {
   private static PolicyChapter page(
       FrameworkDisplayNames displayNames, String id, String title, List<Rule> rules) {
     ClauseCollector clauses = new ClauseCollector(displayNames, PATH, additionalRules -> false);
-    rules.forEach(rule -> clauses.addStatement(rule, "", words(rule)));
+    rules.forEach(rule -> clauses.addStatement(rule, "", displayText(rule)));
     return new PolicyChapter(id, title, clauses.at(), clauses.all(), List.of());
   }
 
-  private static String words(Rule rule) {
+  private static String displayText(Rule rule) {
     return rule.level() == Enforcement.INFORM
         ? "This rule is for information only."
         : "This rule is not linked to a step or group, so it is not enforced.";

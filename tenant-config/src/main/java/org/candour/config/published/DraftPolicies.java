@@ -85,11 +85,11 @@ public final class DraftPolicies {
 
   private static ChangedSentence sentence(PolicyChanges.Changed changed) {
     return new ChangedSentence(
-        changed.title(), words(changed, changed.was()), words(changed, changed.is()));
+        changed.title(), displayText(changed, changed.was()), displayText(changed, changed.is()));
   }
 
   /** Formats a sentence with its topic and the relevant list items. */
-  private static String words(PolicyChanges.Changed changed, List<String> lines) {
+  private static String displayText(PolicyChanges.Changed changed, List<String> lines) {
     return lines.isEmpty()
         ? ""
         : (changed.topic().isEmpty() ? "" : changed.topic() + ": ")
@@ -143,11 +143,11 @@ public final class DraftPolicies {
         .map(
             error -> {
               String part =
-                  text.map(editablePolicy -> editablePolicy.breadcrumb(error.place().path()))
+                  text.map(editablePolicy -> editablePolicy.breadcrumb(error.location().path()))
                       .orElse("");
               return Reason.input(
                       "text",
-                      (part.isEmpty() ? "Line " + error.place().line() + of : part)
+                      (part.isEmpty() ? "Line " + error.location().line() + of : part)
                           + ": "
                           + formatter.message(error))
                   .withRemedy(formatter.suggestedFix(error));
@@ -218,11 +218,11 @@ public final class DraftPolicies {
   }
 
   private static String line(ChangedSentence changedSentence) {
-    String says =
+    String message =
         changedSentence.is().isEmpty()
             ? changedSentence.chapter() + ": no longer “" + changedSentence.was() + "”"
             : changedSentence.chapter() + ": " + changedSentence.is();
-    return says.endsWith(".") ? says : says + ".";
+    return message.endsWith(".") ? message : message + ".";
   }
 
   private static byte[] bytes(String text) {

@@ -128,7 +128,7 @@ public record BrokenExampleGroup(
   }
 
   private static String at(FrameworkError error) {
-    return error.place().path();
+    return error.location().path();
   }
 
   private static String kind(FrameworkError error) {

@@ -60,7 +60,7 @@ public record DraftExampleRunner(
     while (!read.frameworkErrors().isEmpty()) {
       List<String> invalidPaths =
           read.frameworkErrors().stream()
-              .map(frameworkError -> frameworkError.place().path())
+              .map(frameworkError -> frameworkError.location().path())
               .toList();
       Optional<ExampleRemoval> out =
           ExampleRemoval.of(validYaml, invalidPaths)

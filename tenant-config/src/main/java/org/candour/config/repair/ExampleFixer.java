@@ -54,7 +54,7 @@ public record ExampleFixer(Framework framework, String yaml) {
     if (!FailingExampleGroup.canBeAccepted(result)) {
       return List.of();
     }
-    String at = result.place().path();
+    String at = result.location().path();
     boolean own = layout.has(at + THEN);
     String inherited = at.replaceFirst("\\.rows\\[\\d+]$", "") + THEN;
     Object before = layout.value(own ? at + THEN : inherited).orElse(Map.of());

@@ -78,7 +78,7 @@ public final class ExampleTitles {
 
   /** Returns the edit that updates the title; empty if it is unchanged. */
   static Optional<YamlEdit> edit(YamlLayout layout, ExampleResult result) {
-    String at = result.place().path();
+    String at = result.location().path();
     String title = updatedTitle(result);
     return title.equals(result.name())
         ? Optional.empty()

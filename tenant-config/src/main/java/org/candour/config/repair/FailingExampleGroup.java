@@ -75,7 +75,10 @@ public record FailingExampleGroup(String rule, List<ExampleResult> results) {
 
   /** Returns the distinct document paths of the examples. */
   public List<String> paths() {
-    return results.stream().map(exampleResult -> exampleResult.place().path()).distinct().toList();
+    return results.stream()
+        .map(exampleResult -> exampleResult.location().path())
+        .distinct()
+        .toList();
   }
 
   /** Returns the rules that block each action, by the action's path. */

@@ -233,7 +233,7 @@ final class ChangeFinder {
           .map(
               step ->
                   ", for "
-                      + step.owner().said()
+                      + step.owner().displayText()
                       + deadlines(comparison.framework(), path).stream()
                           .findFirst()
                           .map(deadline -> ", due " + deadline)
@@ -432,11 +432,11 @@ final class ChangeFinder {
               + PolicyClause.describeEnforcement(now),
           false);
     }
-    if (!old.says().equals(now.says())) {
+    if (!old.text().equals(now.text())) {
       add(
           at,
           Risk.WORDING,
-          subject + REWORDED + WordDiff.of(old.says(), now.says()) + sharing(now),
+          subject + REWORDED + WordDiff.of(old.text(), now.text()) + sharing(now),
           false);
     } else if (!old.assumed().equals(now.assumed())
         || !old.cites().section().equals(now.cites().section())) {
@@ -461,11 +461,11 @@ final class ChangeFinder {
       if (old != null && now != null) {
         compareRule("", old, now);
       } else if (old != null) {
-        add("", Risk.REMOVAL, "The rule “" + WordDiff.shorten(old.says()) + "” is removed", false);
+        add("", Risk.REMOVAL, "The rule “" + WordDiff.shorten(old.text()) + "” is removed", false);
       } else if (now != null
           && comparison.oldFramework().rules().values().stream()
-              .noneMatch(rule -> rule.says().equals(now.says()))) {
-        add("", Risk.ADDITION, "New rule “" + WordDiff.shorten(now.says()) + "”", false);
+              .noneMatch(rule -> rule.text().equals(now.text()))) {
+        add("", Risk.ADDITION, "New rule “" + WordDiff.shorten(now.text()) + "”", false);
       }
     }
   }

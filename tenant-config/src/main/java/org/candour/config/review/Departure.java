@@ -9,7 +9,7 @@ import org.candour.domain.rule.Reason;
 /**
  * A national rule that a draft weakens or removes.
  *
- * @param says the rule's wording in the base version
+ * @param message the rule's wording in the base version
  * @param at the document path of the first section affected
  * @param settings the document paths of the settings that were weakened
  * @param changes what was done to it, one line each
@@ -18,7 +18,7 @@ import org.candour.domain.rule.Reason;
  */
 public record Departure(
     String rule,
-    String says,
+    String message,
     String at,
     Set<String> settings,
     List<String> changes,

@@ -87,7 +87,7 @@ final class ExampleEdits {
   static String withoutDangling(String yaml, List<FrameworkError> errors) {
     Map<String, UnaryOperator<Object>> changes = new HashMap<>();
     for (FrameworkError error : errors) {
-      String path = error.place().path();
+      String path = error.location().path();
       Matcher part = INCIDENTAL.matcher(path);
       if (error.kind() == FrameworkError.Kind.DANGLING && part.matches()) {
         changes.put(part.group(1) == null ? path : EditablePolicy.parentPath(path), removal());
@@ -180,7 +180,7 @@ final class ExampleEdits {
 
   /** Returns the path of the expectations that a result was checked against. */
   static String expectations(YamlLayout layout, ExampleResult result) {
-    String own = result.place().path() + ".then";
+    String own = result.location().path() + ".then";
     return layout.has(own) ? own : own.replaceFirst("\\.rows\\[\\d+]", "");
   }
 }

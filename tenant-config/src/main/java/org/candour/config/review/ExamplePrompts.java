@@ -82,7 +82,7 @@ final class ExamplePrompts {
             .map(PolicyChanges.Changed::rule)
             .collect(Collectors.toSet());
     for (ExampleResult result : repair.problems().failing()) {
-      String path = result.place().path();
+      String path = result.location().path();
       boolean fixedWithAnother =
           lost.stream()
               .anyMatch(
@@ -119,7 +119,7 @@ final class ExamplePrompts {
     List<String> unfixable =
         results.stream()
             .filter(result -> !group.acceptable().contains(result))
-            .map(result -> result.place().path())
+            .map(result -> result.location().path())
             .toList();
     int removed =
         ExampleRemoval.of(repair.examples(), unfixable).map(ExampleRemoval::count).orElse(0);
@@ -257,7 +257,7 @@ final class ExamplePrompts {
   /** Finds a step in the example's own review type, since several may use the same id. */
   private Optional<Step> step(ExampleResult result, String id) {
     YamlLayout examples = layout.orElseThrow();
-    String at = result.place().path().replaceFirst("\\.rows\\[.*", "");
+    String at = result.location().path().replaceFirst("\\.rows\\[.*", "");
     Set<String> seen = new HashSet<>();
     while (!examples.has(at + ".review")
         && examples.value(at + ".from").orElse(List.of()) instanceof String from

@@ -81,7 +81,7 @@ public record ExampleRepair(
     }
     DraftExampleRunner runner = DraftExampleRunner.of(framework, text);
     if (runner.frameworkErrors().stream()
-        .noneMatch(error -> error.place().path().contains(".rows["))) {
+        .noneMatch(error -> error.location().path().contains(".rows["))) {
       text =
           ExampleEdits.adjusted(
               text, new SetupRepair(runner.examples(), framework, runner.calendar()).of(failing));
@@ -175,7 +175,7 @@ public record ExampleRepair(
   }
 
   private static String exampleOf(ExampleResult result) {
-    return result.place().path().replaceFirst("\\.rows\\[.*", "");
+    return result.location().path().replaceFirst("\\.rows\\[.*", "");
   }
 
   /** Measures how far an example is from passing. A deadline that is missing counts twice. */

@@ -129,11 +129,11 @@ final class LimitComparison {
   }
 
   private static String withoutEventNames(TimeLimitShape shape) {
-    String words = shape.describe(id -> id).line();
+    String text = shape.describe(id -> id).line();
     for (DeadlineAnchor anchor : shape.anchors()) {
-      words = words.replace(anchor.name(), "");
+      text = text.replace(anchor.name(), "");
     }
-    return words;
+    return text;
   }
 
   /** Identifies the events that a limit counts from, whatever they are called. */

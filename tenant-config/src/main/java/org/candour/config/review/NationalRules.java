@@ -137,7 +137,7 @@ final class NationalRules {
               String rule = change.getKey();
               return new Departure(
                   rule,
-                  Objects.requireNonNull(was.rules().get(rule)).says(),
+                  Objects.requireNonNull(was.rules().get(rule)).text(),
                   places.getOrDefault(rule, ""),
                   settings.getOrDefault(rule, Set.of()),
                   List.copyOf(change.getValue()),

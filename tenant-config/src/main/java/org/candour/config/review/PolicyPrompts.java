@@ -51,7 +51,7 @@ final class PolicyPrompts {
                 : "This weakens or removes a national rule",
             Stream.concat(
                     departure.changes().stream().limit(MAX_LISTED),
-                    Stream.of("The rule says: “" + departure.says() + "”"))
+                    Stream.of("The rule says: “" + departure.message() + "”"))
                 .toList(),
             comparison.text().layout().has(departure.at()) ? departure.at() : "",
             List.of(),
@@ -157,24 +157,24 @@ final class PolicyPrompts {
             "wording:" + mismatch.rule() + ":" + mismatch.at(),
             Kind.WORDING,
             mismatch.message() + " Do you want to update the rule’s wording?",
-            List.of("The rule says: “" + mismatch.says() + "”"),
+            List.of("The rule says: “" + mismatch.text() + "”"),
             mismatch.at(),
             choices,
             "New wording",
             mismatch.suggested(),
             false),
         (text, answer) -> {
-          String says = answer.text().isEmpty() ? mismatch.suggested() : answer.text();
+          String message = answer.text().isEmpty() ? mismatch.suggested() : answer.text();
           SharedRule current =
               new SharedRule(EditablePolicy.of(text).orElseThrow(), mismatch.rule());
           if (answer.choice().equals(KEEP)
-              || says.equals(mismatch.says())
+              || message.equals(mismatch.text())
               || current.places().isEmpty()) {
             return text;
           }
           return answer.choice().equals(EVERYWHERE)
-              ? current.reword(says)
-              : current.rewordAt(mismatch.at(), says);
+              ? current.reword(message)
+              : current.rewordAt(mismatch.at(), message);
         });
   }
 

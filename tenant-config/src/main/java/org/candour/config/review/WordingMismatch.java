@@ -25,7 +25,7 @@ import org.candour.domain.rule.Rule;
  * @param suggested the wording with the new number in it, or unchanged if there is no one number
  */
 public record WordingMismatch(
-    String rule, String at, String message, String says, String suggested) {
+    String rule, String at, String message, String text, String suggested) {
   private static final String OWN_FIGURE = " In our own policy, this is ";
   private static final List<String> WORDS =
       List.of(
@@ -94,15 +94,15 @@ public record WordingMismatch(
     Map<String, String> before = wording(base);
     Map<String, String> now = wording(draft);
     Set<String> national =
-        base.rules().stream().filter(Rule::national).map(Rule::says).collect(Collectors.toSet());
+        base.rules().stream().filter(Rule::national).map(Rule::text).collect(Collectors.toSet());
     List<WordingMismatch> found = new ArrayList<>();
     for (PolicyChanges.Changed change : changes) {
-      String says = now.get(change.rule());
-      if (says != null
+      String message = now.get(change.rule());
+      if (message != null
           && !change.topic().equals(PolicyChanges.THE_RULE)
           && !change.was().isEmpty()
           && !change.is().isEmpty()) {
-        inChange(change, says, says.equals(before.get(change.rule())), national, text)
+        inChange(change, message, message.equals(before.get(change.rule())), national, text)
             .ifPresent(found::add);
       }
     }
@@ -120,13 +120,13 @@ public record WordingMismatch(
 
   /** Returns whether the base version has the same disagreement, perhaps under another name. */
   private static boolean hasSameAmounts(PlainPolicy base, PolicyClause clause) {
-    List<Amount> written = Amount.in(clause.rule().says());
+    List<Amount> written = Amount.in(clause.rule().text());
     List<Amount> set = times(clause);
     return base.clauses()
         .filter(
             old ->
-                written.stream().allMatch(amount -> old.rule().says().contains(amount.written())))
-        .anyMatch(old -> Amount.in(old.rule().says()).equals(written) && times(old).equals(set));
+                written.stream().allMatch(amount -> old.rule().text().contains(amount.written())))
+        .anyMatch(old -> Amount.in(old.rule().text()).equals(written) && times(old).equals(set));
   }
 
   private boolean isSameAs(WordingMismatch other) {
@@ -134,7 +134,7 @@ public record WordingMismatch(
   }
 
   private static Map<String, String> wording(PlainPolicy policy) {
-    return policy.rules().stream().collect(Collectors.toMap(rule -> rule.id().value(), Rule::says));
+    return policy.rules().stream().collect(Collectors.toMap(rule -> rule.id().value(), Rule::text));
   }
 
   /**
@@ -143,13 +143,13 @@ public record WordingMismatch(
    */
   private static Optional<WordingMismatch> inChange(
       PolicyChanges.Changed change,
-      String says,
+      String message,
       boolean sameWording,
       Set<String> national,
       EditablePolicy text) {
     List<Amount> was = Amount.in(String.join(" ", change.was()));
     List<Amount> is = Amount.in(String.join(" ", change.is()));
-    List<Amount> written = Amount.in(says);
+    List<Amount> written = Amount.in(message);
     List<Amount> fresh = is.stream().filter(amount -> !amount.isIn(was)).toList();
     Optional<Amount> stale =
         written.stream().filter(amount -> amount.isIn(was) && !amount.isIn(is)).findFirst();
@@ -157,7 +157,7 @@ public record WordingMismatch(
         && !fresh.isEmpty()
         && fresh.stream().noneMatch(amount -> amount.isIn(written))) {
       return Optional.of(
-          of(change.rule(), change.at(), says, stale.get(), fresh.get(0), national, text));
+          of(change.rule(), change.at(), message, stale.get(), fresh.get(0), national, text));
     }
     boolean quorum =
         sameWording
@@ -174,8 +174,8 @@ public record WordingMismatch(
                 "The quorum of “"
                     + text.breadcrumb(change.at())
                     + "” has changed, but the wording of its rule has not.",
-                says,
-                says))
+                message,
+                message))
         : Optional.empty();
   }
 
@@ -189,9 +189,9 @@ public record WordingMismatch(
   /** Finds wording that gives a length of time which none of the rule's settings here has. */
   private static Optional<WordingMismatch> inClause(
       PolicyClause clause, Set<String> national, EditablePolicy text) {
-    String says = clause.rule().says();
+    String message = clause.rule().text();
     List<Amount> set = times(clause);
-    List<Amount> written = Amount.in(says);
+    List<Amount> written = Amount.in(message);
     if (set.isEmpty() || set.stream().anyMatch(amount -> amount.isIn(written))) {
       return Optional.empty();
     }
@@ -205,7 +205,8 @@ public record WordingMismatch(
         .filter(amount -> !amount.unit().isEmpty())
         .findFirst()
         .map(
-            amount -> of(clause.rule().id().value(), at, says, amount, set.get(0), national, text));
+            amount ->
+                of(clause.rule().id().value(), at, message, amount, set.get(0), national, text));
   }
 
   private static List<Amount> times(PolicyClause clause) {
@@ -222,12 +223,12 @@ public record WordingMismatch(
   private static WordingMismatch of(
       String rule,
       String at,
-      String says,
+      String message,
       Amount written,
       Amount set,
       Set<String> national,
       EditablePolicy text) {
-    boolean isNational = national.contains(says) && !says.contains(OWN_FIGURE);
+    boolean isNational = national.contains(message) && !message.contains(OWN_FIGURE);
     String replacement =
         written.unit().isEmpty() || set.unit().isEmpty()
             ? written.written().replaceFirst("\\w+", Integer.toString(set.number()))
@@ -242,10 +243,10 @@ public record WordingMismatch(
             + "” is set to "
             + set.written()
             + ".",
-        says,
+        message,
         isNational
-            ? says + OWN_FIGURE + set.written() + "."
-            : says.replaceFirst(
+            ? message + OWN_FIGURE + set.written() + "."
+            : message.replaceFirst(
                 "\\b" + Pattern.quote(written.written()) + "\\b",
                 Matcher.quoteReplacement(replacement)));
   }

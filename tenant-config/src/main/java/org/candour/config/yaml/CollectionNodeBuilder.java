@@ -19,7 +19,7 @@ abstract sealed class CollectionNodeBuilder {
   abstract String nextPath();
 
   /** Returns whether starting another child would exceed the limit. */
-  abstract boolean isFull(int most);
+  abstract boolean isFull(int maximum);
 
   abstract void add(YamlNode node);
 
@@ -50,8 +50,8 @@ abstract sealed class CollectionNodeBuilder {
     }
 
     @Override
-    boolean isFull(int most) {
-      return items.size() >= most;
+    boolean isFull(int maximum) {
+      return items.size() >= maximum;
     }
 
     @Override
@@ -73,7 +73,7 @@ abstract sealed class CollectionNodeBuilder {
   static final class OfKeys extends CollectionNodeBuilder {
     private final Map<String, YamlNode.Entry> entries = new LinkedHashMap<>();
     private Optional<String> key = Optional.empty();
-    private SourceLocation keyPlace = new SourceLocation("", 1, 1);
+    private SourceLocation keyLocation = new SourceLocation("", 1, 1);
 
     /** Whether this is a flow mapping (in braces). */
     final boolean flow;
@@ -90,29 +90,29 @@ abstract sealed class CollectionNodeBuilder {
     /** Sets the pending key, and returns its earlier location if it is a duplicate. */
     Optional<SourceLocation> key(String name, SourceLocation own) {
       key = Optional.of(name);
-      keyPlace = withPath(own, name);
+      keyLocation = withPath(own, name);
       return Optional.ofNullable(entries.get(name)).map(YamlNode.Entry::key);
     }
 
     @Override
     String nextPath() {
-      return keyPlace.path();
+      return keyLocation.path();
     }
 
     @Override
-    boolean isFull(int most) {
-      return awaitsKey() && entries.size() >= most;
+    boolean isFull(int maximum) {
+      return awaitsKey() && entries.size() >= maximum;
     }
 
     @Override
     void add(YamlNode node) {
-      key.ifPresent(name -> entries.putIfAbsent(name, new YamlNode.Entry(keyPlace, node)));
+      key.ifPresent(name -> entries.putIfAbsent(name, new YamlNode.Entry(keyLocation, node)));
       key = Optional.empty();
     }
 
     @Override
     SourceLocation placeFor(SourceLocation own) {
-      return keyPlace;
+      return keyLocation;
     }
 
     @Override

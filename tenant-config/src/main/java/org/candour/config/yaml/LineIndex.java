@@ -83,7 +83,7 @@ public final class LineIndex {
   }
 
   /** Returns the location of a string offset. */
-  public SourceLocation place(int offset) {
+  public SourceLocation location(int offset) {
     int found = java.util.Collections.binarySearch(starts, offset);
     int line = found >= 0 ? found : -found - 2;
     return new SourceLocation("", line + 1, text.codePointCount(starts.get(line), offset) + 1);

@@ -35,7 +35,7 @@ final class SyntaxErrorExplainer {
 
   /** Reports why the text cannot be parsed. */
   void explain(MarkedYamlEngineException exception) {
-    SourceLocation here = place(exception.getProblemMark());
+    SourceLocation here = location(exception.getProblemMark());
     OptionalInt merge =
         IntStream.rangeClosed(1, lines.count())
             .filter(line -> MERGE.matcher(lines.line(line)).matches())
@@ -44,7 +44,7 @@ final class SyntaxErrorExplainer {
       add(new SourceLocation("", merge.getAsInt(), 1), SyntaxErrorKind.UNFINISHED_MERGE);
       return;
     }
-    SourceLocation opened = place(exception.getContextMark());
+    SourceLocation opened = location(exception.getContextMark());
     String problem = Optional.ofNullable(exception.getProblem()).orElse("");
     String context = Optional.ofNullable(exception.getContext()).orElse("");
     if (problem.startsWith("mapping values are not allowed")) {
@@ -81,7 +81,7 @@ final class SyntaxErrorExplainer {
 
   /** Reports a character that is not allowed in a document. */
   void reportInvalidCharacter(int codePoint, int offset) {
-    add(lines.place(offset), SyntaxErrorKind.BAD_SIGN, String.format("U+%04X", codePoint));
+    add(lines.location(offset), SyntaxErrorKind.BAD_SIGN, String.format("U+%04X", codePoint));
   }
 
   /** Reports a syntax error with no known location. */
@@ -195,7 +195,7 @@ final class SyntaxErrorExplainer {
     errors.add(location, Kind.NOT_YAML, all);
   }
 
-  private static SourceLocation place(Optional<Mark> mark) {
+  private static SourceLocation location(Optional<Mark> mark) {
     return mark.map(m -> new SourceLocation("", m.getLine() + 1, m.getColumn() + 1))
         .orElse(new SourceLocation("", 1, 1));
   }

@@ -11,13 +11,13 @@ import org.candour.config.error.SourceLocation;
  * character.
  */
 public sealed interface YamlNode {
-  SourceLocation place();
+  SourceLocation location();
 
   /** Returns the node's type as worded in error messages, such as "text". */
   String shape();
 
   /** A scalar. There is no implicit typing: {@code no} and dates remain text. */
-  record Text(SourceLocation place, String text) implements YamlNode {
+  record Text(SourceLocation location, String text) implements YamlNode {
     @Override
     public String shape() {
       return "text";
@@ -25,7 +25,7 @@ public sealed interface YamlNode {
   }
 
   /** A sequence. */
-  record Items(SourceLocation place, List<YamlNode> items) implements YamlNode {
+  record Items(SourceLocation location, List<YamlNode> items) implements YamlNode {
     public Items {
       items = List.copyOf(items);
     }
@@ -37,7 +37,7 @@ public sealed interface YamlNode {
   }
 
   /** A mapping, in document order. */
-  record Keys(SourceLocation place, Map<String, Entry> entries) implements YamlNode {
+  record Keys(SourceLocation location, Map<String, Entry> entries) implements YamlNode {
     public Keys {
       entries = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(entries));
     }

@@ -44,18 +44,18 @@ public final class YamlSection {
     YamlSection section =
         node instanceof YamlNode.Keys keys
             ? new YamlSection(keys, errorCollector, false)
-            : new YamlSection(new YamlNode.Keys(node.place(), Map.of()), errorCollector, true);
+            : new YamlSection(new YamlNode.Keys(node.location(), Map.of()), errorCollector, true);
     T read = parser.apply(section);
     if (section.notAMapping) {
       String parts = String.join(": ..., ", section.missed.keySet());
-      errorCollector.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "a set of keys", parts);
+      errorCollector.add(node.location(), Kind.WRONG_SHAPE, node.shape(), "a set of keys", parts);
     }
     section.reportUnknownAndMissingKeys();
     return read;
   }
 
   private void reportUnknownAndMissingKeys() {
-    errors.sectionParsed(keys.place(), Collections.unmodifiableSet(requestedKeys));
+    errors.sectionParsed(keys.location(), Collections.unmodifiableSet(requestedKeys));
     Set<String> meant = new HashSet<>();
     keys.entries()
         .forEach(
@@ -69,7 +69,7 @@ public final class YamlSection {
         (key, arguments) -> {
           if (!notAMapping && !meant.contains(key)) {
             Kind kind = kinds.getOrDefault(key, Kind.MISSING);
-            errors.add(keys.place(), kind, arguments.toArray(String[]::new));
+            errors.add(keys.location(), kind, arguments.toArray(String[]::new));
           }
         });
   }
@@ -93,13 +93,13 @@ public final class YamlSection {
     return instead.orElse(near);
   }
 
-  public SourceLocation place() {
-    return keys.place();
+  public SourceLocation location() {
+    return keys.location();
   }
 
   /** Returns the last key of the section's path, which is the id of the item it describes. */
   public String id() {
-    String path = keys.place().path();
+    String path = keys.location().path();
     return path.substring(path.lastIndexOf('.') + 1);
   }
 
@@ -146,7 +146,7 @@ public final class YamlSection {
   /** Reports an error at this section, unless the node is not a mapping at all. */
   public void reportError(Kind kind, String... arguments) {
     if (!notAMapping) {
-      errors.add(keys.place(), kind, arguments);
+      errors.add(keys.location(), kind, arguments);
     }
   }
 
@@ -163,11 +163,11 @@ public final class YamlSection {
   /** Returns a node as text, reporting an error if it is blank or not a scalar. */
   public Optional<YamlNode.Text> text(YamlNode node) {
     if (!(node instanceof YamlNode.Text text)) {
-      errors.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "text");
+      errors.add(node.location(), Kind.WRONG_SHAPE, node.shape(), "text");
       return Optional.empty();
     }
     if (text.text().isBlank()) {
-      errors.add(node.place(), Kind.BAD_VALUE, text.text(), "some text");
+      errors.add(node.location(), Kind.BAD_VALUE, text.text(), "some text");
       return Optional.empty();
     }
     return Optional.of(text);
@@ -206,7 +206,7 @@ public final class YamlSection {
               if (node instanceof YamlNode.Keys below) {
                 below.entries().forEach((id, entry) -> all.put(id, parser.apply(entry.value())));
               } else {
-                errors.add(node.place(), Kind.WRONG_SHAPE, node.shape(), "a set of keys");
+                errors.add(node.location(), Kind.WRONG_SHAPE, node.shape(), "a set of keys");
               }
             });
     return all;
@@ -219,7 +219,7 @@ public final class YamlSection {
 
   private boolean flag(YamlNode.Text text) {
     if (!text.text().equals("yes") && !text.text().equals("no")) {
-      errors.add(text.place(), Kind.BAD_VALUE, text.text(), "yes or no");
+      errors.add(text.location(), Kind.BAD_VALUE, text.text(), "yes or no");
     }
     return text.text().equals("yes");
   }

@@ -11,7 +11,7 @@ public final class YamlTree {
   private static final int NODE_BYTES = 350;
 
   private final YamlNode.Keys root;
-  private final Map<String, SourceLocation> places = new HashMap<>();
+  private final Map<String, SourceLocation> locations = new HashMap<>();
   private long estimatedBytes;
 
   public YamlTree(YamlNode.Keys root) {
@@ -32,14 +32,14 @@ public final class YamlTree {
    * Returns the location of the first of these paths that exists, or else of the first path's
    * nearest ancestor.
    */
-  public SourceLocation place(String... paths) {
+  public SourceLocation location(String... paths) {
     for (String path : paths) {
-      SourceLocation location = places.get(path);
+      SourceLocation location = locations.get(path);
       if (location != null) {
         return location;
       }
     }
-    return nearestAncestor(paths[0]).orElse(root.place());
+    return nearestAncestor(paths[0]).orElse(root.location());
   }
 
   private Optional<SourceLocation> nearestAncestor(String path) {
@@ -47,7 +47,7 @@ public final class YamlTree {
     if (cut <= 0) {
       return Optional.empty();
     }
-    SourceLocation location = places.get(path.substring(0, cut));
+    SourceLocation location = locations.get(path.substring(0, cut));
     return location == null ? nearestAncestor(path.substring(0, cut)) : Optional.of(location);
   }
 
@@ -57,11 +57,11 @@ public final class YamlTree {
   }
 
   private void index(YamlNode node) {
-    estimatedBytes += NODE_BYTES + 2L * node.place().path().length();
-    places.putIfAbsent(node.place().path(), node.place());
+    estimatedBytes += NODE_BYTES + 2L * node.location().path().length();
+    locations.putIfAbsent(node.location().path(), node.location());
     if (node instanceof YamlNode.Keys keys) {
       if (keys.at("says").isPresent() && keys.at("rule").orElse(keys) instanceof YamlNode.Text id) {
-        places.putIfAbsent(ruleDefinitionPath(id.text()), id.place());
+        locations.putIfAbsent(ruleDefinitionPath(id.text()), id.location());
       }
       keys.entries().values().forEach(this::index);
     } else if (node instanceof YamlNode.Items items) {
@@ -72,7 +72,7 @@ public final class YamlTree {
   }
 
   private void index(YamlNode.Entry entry) {
-    places.put(entry.key().path(), entry.key());
+    locations.put(entry.key().path(), entry.key());
     index(entry.value());
   }
 }

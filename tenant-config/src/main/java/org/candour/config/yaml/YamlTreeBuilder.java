@@ -199,20 +199,20 @@ final class YamlTreeBuilder {
     } else if (root.get() instanceof YamlNode.Keys keys) {
       return Optional.of(new YamlTree(keys));
     } else {
-      errors.add(root.get().place(), Kind.WRONG_SHAPE, root.get().shape(), "a set of keys");
+      errors.add(root.get().location(), Kind.WRONG_SHAPE, root.get().shape(), "a set of keys");
     }
     return Optional.empty();
   }
 
   private static SourceLocation here(Event event) {
-    return place(event.getStartMark());
+    return location(event.getStartMark());
   }
 
   private static SourceLocation end(Event event) {
-    return place(event.getEndMark());
+    return location(event.getEndMark());
   }
 
-  private static SourceLocation place(Optional<Mark> mark) {
+  private static SourceLocation location(Optional<Mark> mark) {
     return mark.map(m -> new SourceLocation("", m.getLine() + 1, m.getColumn() + 1))
         .orElse(new SourceLocation("", 1, 1));
   }

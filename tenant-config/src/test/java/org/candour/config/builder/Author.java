@@ -81,7 +81,7 @@ public final class Author {
 
   List<String> errors(String path, String... fields) {
     return submit(path, fields).errors().stream()
-        .map(error -> error.name() + ": " + error.says())
+        .map(error -> error.name() + ": " + error.message())
         .toList();
   }
 

@@ -63,8 +63,8 @@ class BuilderFormTest {
         .extracting(Step::id)
         .containsSubsequence("send-the-pack", "decision");
     assertThat(added.rule().id().value()).isEqualTo("LOCAL-01");
-    assertThat(added.rule().cites().words()).isEqualTo("Local procedures");
-    assertThat(added.limits().get(0).rule().says())
+    assertThat(added.rule().cites().displayText()).isEqualTo("Local procedures");
+    assertThat(added.limits().get(0).rule().text())
         .isEqualTo("“Send the pack” is due within 3 working days of the referral.");
     assertThat(added.limits().get(0).extension()).isPresent();
 
@@ -175,7 +175,7 @@ class BuilderFormTest {
     Constitution panel = Objects.requireNonNull(author.framework().bodies().get("review-group"));
     assertThat(panel.body().seats()).hasSize(5);
     assertThat(author.value("bodies.review-group.seats.chair.held by")).isEqualTo("group-chair");
-    assertThat(panel.quorumRule().orElseThrow().says())
+    assertThat(panel.quorumRule().orElseThrow().text())
         .isEqualTo("The Review Group is quorate with all three safeguarding partners.");
     assertThat(panel.meetings()).hasSize(1);
     assertThat(author.errors("bodies.review-group", "quorum: count", "quorum-count: 9"))
@@ -204,9 +204,11 @@ class BuilderFormTest {
     String before = author.policy().yaml();
     author.save(ASKS, "up: setting");
 
-    List<PathwayQuestion> asks = author.review().referral().asks();
-    assertThat(asks).extracting(ask -> ask.field().id()).endsWith("setting", "is-the-family-aware");
-    assertThat(asks)
+    List<PathwayQuestion> questions = author.review().referral().questions();
+    assertThat(questions)
+        .extracting(ask -> ask.field().id())
+        .endsWith("setting", "is-the-family-aware");
+    assertThat(questions)
         .filteredOn(ask -> ask.rule().isPresent())
         .extracting(ask -> ask.field().id())
         .contains("person-name", "is-the-family-aware");

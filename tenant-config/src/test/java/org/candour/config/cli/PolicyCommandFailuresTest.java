@@ -32,7 +32,7 @@ class PolicyCommandFailuresTest {
   private HttpServer server;
   private int status = 200;
   private String body = "";
-  private String said = "";
+  private String displayText = "";
 
   @BeforeEach
   void listen() throws IOException {
@@ -73,7 +73,7 @@ class PolicyCommandFailuresTest {
             command,
             Map.of("address", address, "token", token),
             new PrintStream(out, true, StandardCharsets.UTF_8));
-    said = out.toString(StandardCharsets.UTF_8);
+    displayText = out.toString(StandardCharsets.UTF_8);
     return code;
   }
 
@@ -92,21 +92,24 @@ class PolicyCommandFailuresTest {
             + " | 1 | Your file is for the partnership “fenmoor”. Check its “partnership” key",
         "403 | " + PROBLEM + " | 1 | It was refused. So it is."
       })
-  void reports_an_unexpected_response(int answers, String with, int code, String says)
+  void reports_an_unexpected_response(int answers, String with, int code, String message)
       throws IOException {
     status = answers;
     body = with;
-    assertEquals(code, tried(here(), "a.b.c"), said);
-    assertTrue(said.contains(says), said);
+    assertEquals(code, tried(here(), "a.b.c"), displayText);
+    assertTrue(displayText.contains(message), displayText);
   }
 
   @Test
   void says_what_a_proposal_still_lacks() throws IOException {
     body = "{'version': 4, 'inForceFrom': '2027-04-01', 'nobodyApproves': 'Nobody is left.'}";
     body = body.replace('\'', '"');
-    assertEquals(PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), said);
+    assertEquals(
+        PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), displayText);
     assertTrue(
-        said.startsWith("Version 4 is awaiting") && said.contains("\nNobody is left."), said);
+        displayText.startsWith("Version 4 is awaiting")
+            && displayText.contains("\nNobody is left."),
+        displayText);
   }
 
   @Test
@@ -117,23 +120,25 @@ class PolicyCommandFailuresTest {
           {"says": "It is due earlier", "overdue": true, "cases": [{"reference": "FE-1"}]},
           {"says": "It is due earlier", "overdue": false, "cases": [{"reference": "FE-2"}]}]}
         """;
-    assertEquals(PolicyCommand.FINE, tried(here(), "a.b.c"), said);
-    assertTrue(said.contains("It is due earlier, making it overdue: FE-1"), said);
-    assertTrue(said.contains("It is due earlier: FE-2"), said);
+    assertEquals(PolicyCommand.FINE, tried(here(), "a.b.c"), displayText);
+    assertTrue(displayText.contains("It is due earlier, making it overdue: FE-1"), displayText);
+    assertTrue(displayText.contains("It is due earlier: FE-2"), displayText);
   }
 
   @Test
   void explains_the_date_format() throws IOException {
-    assertEquals(PolicyCommand.UNDONE, run(here(), "a.b.c", "propose", "--from", "1/4/2027"), said);
-    assertTrue(said.startsWith("“1/4/2027” is not a valid date. Give --from as"), said);
+    assertEquals(
+        PolicyCommand.UNDONE, run(here(), "a.b.c", "propose", "--from", "1/4/2027"), displayText);
+    assertTrue(
+        displayText.startsWith("“1/4/2027” is not a valid date. Give --from as"), displayText);
   }
 
   @Test
   void reports_a_refused_connection() throws IOException {
     String gone = here();
     server.stop(0);
-    assertEquals(PolicyCommand.UNDONE, tried(gone, "a.b.c"), said);
-    assertTrue(said.startsWith("Cannot connect to " + gone + ". Check that"), said);
+    assertEquals(PolicyCommand.UNDONE, tried(gone, "a.b.c"), displayText);
+    assertTrue(displayText.startsWith("Cannot connect to " + gone + ". Check that"), displayText);
   }
 
   @ParameterizedTest
@@ -144,10 +149,10 @@ class PolicyCommandFailuresTest {
     "http://localhost, a b, CANDOUR_TOKEN contains spaces",
     "'', a.b.c, Set CANDOUR_SERVICE to the URL"
   })
-  void says_what_is_wrong_with_the_settings(String address, String token, String says)
+  void says_what_is_wrong_with_the_settings(String address, String token, String message)
       throws IOException {
-    assertEquals(PolicyCommand.UNDONE, tried(address, token), said);
-    assertTrue(said.contains(says), said);
+    assertEquals(PolicyCommand.UNDONE, tried(address, token), displayText);
+    assertTrue(displayText.contains(message), displayText);
   }
 
   @Test
@@ -158,9 +163,13 @@ class PolicyCommandFailuresTest {
           {"rule": "NA-1", "changes": ["Report: 6 → 9 months"]},
           {"rule": "NA-2", "changes": ["Notice: 5 → 6 days"], "reason": "New guidance."}]}
         """;
-    assertEquals(PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), said);
-    assertTrue(said.contains("NA-1 is weakened without a reason. Report: 6 → 9 months."), said);
-    assertTrue(said.contains("under “departures”") && !said.contains("NA-2"), said);
+    assertEquals(
+        PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), displayText);
+    assertTrue(
+        displayText.contains("NA-1 is weakened without a reason. Report: 6 → 9 months."),
+        displayText);
+    assertTrue(
+        displayText.contains("under “departures”") && !displayText.contains("NA-2"), displayText);
   }
 
   @Test
@@ -173,7 +182,9 @@ class PolicyCommandFailuresTest {
             exchange.sendResponseHeaders(503, -1);
           }
         });
-    assertEquals(PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), said);
-    assertTrue(said.contains("could not be checked for weakened national rules"), said);
+    assertEquals(
+        PolicyCommand.FINE, run(here(), "a.b.c", "propose", "--from", "2027-04-01"), displayText);
+    assertTrue(
+        displayText.contains("could not be checked for weakened national rules"), displayText);
   }
 }

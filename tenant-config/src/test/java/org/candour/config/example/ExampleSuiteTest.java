@@ -162,7 +162,7 @@ class ExampleSuiteTest {
   class Fails {
     @Test
     void when_an_expected_refusal_is_accepted_and_says_so() {
-      String says =
+      String message =
           fails(
               """
               told:
@@ -171,12 +171,12 @@ class ExampleSuiteTest {
                 when: { at: 2026-06-02, do: notify }
                 then: { refused: NS-G-01 }
               """);
-      assertEquals("Expected it to be refused for [NS-G-01], but it was admitted.", says);
+      assertEquals("Expected it to be refused for [NS-G-01], but it was admitted.", message);
     }
 
     @Test
     void when_what_is_given_is_refused_and_says_why() {
-      String says =
+      String message =
           fails(
               """
               unready:
@@ -184,12 +184,12 @@ class ExampleSuiteTest {
                 from: referred
                 given: [{ do: begin }]
               """);
-      assertTrue(says.contains("was refused: “What next” comes first"), says);
+      assertTrue(message.contains("was refused: “What next” comes first"), message);
     }
 
     @Test
     void when_the_date_differs_and_reports_both() {
-      String says =
+      String message =
           fails(
               """
               dated:
@@ -197,7 +197,7 @@ class ExampleSuiteTest {
                 from: referred
                 then: { overdue: NS-G-01 }
               """);
-      assertEquals("Overdue: expected [NS-G-01], but it is none.", says);
+      assertEquals("Overdue: expected [NS-G-01], but it is none.", message);
     }
   }
 

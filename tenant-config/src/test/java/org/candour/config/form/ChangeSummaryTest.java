@@ -46,10 +46,12 @@ class ChangeSummaryTest {
 
     private static List<Changed> changes(
         EditablePolicy editablePolicy, PlainPolicy policy, Rule rule) {
-      String says = editablePolicy.ruleDefinitionPath(rule.id().value()).orElseThrow() + ".says";
+      String message = editablePolicy.ruleDefinitionPath(rule.id().value()).orElseThrow() + ".says";
       return PolicyChanges.between(
               policy,
-              read(new YamlEdit.Put(says, "It is said otherwise.").applyTo(editablePolicy.yaml())))
+              read(
+                  new YamlEdit.Put(message, "It is said otherwise.")
+                      .applyTo(editablePolicy.yaml())))
           .all();
     }
   }

@@ -33,7 +33,7 @@ class EditTargetTest {
                       EditTarget.of(policy, policyStatement.at(), clause.rule().id().value());
                   looks.merge(target.look().name(), 1, Integer::sum);
                   if (!target.hasForm() || !isEditable(policy, target)) {
-                    without.add(policyStatement.at() + ": " + policyStatement.says());
+                    without.add(policyStatement.at() + ": " + policyStatement.message());
                   }
                 }
               }
@@ -129,7 +129,9 @@ class EditTargetTest {
                                   : (isOther(policyStatement)
                                       && !about.contains(
                                           comparisonKey(clause, policyStatement, false)))))
-          .map(policyStatement -> at + " beside “" + one.says() + "”: " + policyStatement.says())
+          .map(
+              policyStatement ->
+                  at + " beside “" + one.message() + "”: " + policyStatement.message())
           .toList();
     }
 

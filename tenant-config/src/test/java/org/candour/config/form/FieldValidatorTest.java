@@ -188,7 +188,7 @@ class FieldValidatorTest {
         .clauses()
         .flatMap(clause -> clause.statements().stream())
         .filter(policyStatement -> policyStatement.at().equals(at))
-        .map(PolicyStatement::says)
+        .map(PolicyStatement::message)
         .toList();
   }
 

@@ -66,10 +66,11 @@ class IdCollisionResolverTest {
   void and_references_to_the_second_are_updated() {
     String hers = added("outside", "The harbour watch");
     String his = added("agencies", Map.of("name", "Harbour watch"));
-    String who = STEPS + ".acknowledged.who";
-    String both = merged(hers, new YamlEdit.Put(who, "harbour-watch").applyTo(his));
+    String person = STEPS + ".acknowledged.who";
+    String both = merged(hers, new YamlEdit.Put(person, "harbour-watch").applyTo(his));
     assertEquals(
-        Optional.of("harbour-watch-2"), EditablePolicy.of(both).orElseThrow().layout().value(who));
+        Optional.of("harbour-watch-2"),
+        EditablePolicy.of(both).orElseThrow().layout().value(person));
   }
 
   @Test

@@ -27,7 +27,7 @@ class MultiSectionEditTest {
   /** A copy of any review type is valid immediately. */
   @Test
   void typesOfReviewCanBeCopied() {
-    List<String> wrong = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     EditablePolicyFixtures.frameworks()
         .forEach(
             policy ->
@@ -38,9 +38,9 @@ class MultiSectionEditTest {
                           String copy = ReviewCopy.of(policy, review, "Learning circle").text();
                           ParsedDraft.of(copy, UploadContext.unknown())
                               .frameworkErrors()
-                              .forEach(error -> wrong.add(review + ": " + error.describe()));
+                              .forEach(error -> errors.add(review + ": " + error.describe()));
                         }));
-    assertEquals(List.of(), wrong);
+    assertEquals(List.of(), errors);
   }
 
   @Test
@@ -55,7 +55,8 @@ class MultiSectionEditTest {
     assertTrue(out.text().contains("  - rule: FM-G-01\n    says: Each panel reports"), out.text());
     List<String> named = out.named().stream().map(FrameworkError::message).toList();
     assertFalse(named.isEmpty());
-    assertTrue(named.stream().allMatch(says -> says.contains("harm-findings")), named::toString);
+    assertTrue(
+        named.stream().allMatch(message -> message.contains("harm-findings")), named::toString);
   }
 
   /** The step remains and shows that no date is set. */

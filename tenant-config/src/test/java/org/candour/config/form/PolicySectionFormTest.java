@@ -122,12 +122,12 @@ class PolicySectionFormTest {
                 FENMOOR, add.at(), PolicySectionActions.definitionName(add.at()).orElseThrow());
         // a review type starts as a copy of another
         if (!form.part().equals("review") && added.add(form.part())) {
-          Set<String> wrong =
+          Set<String> errors =
               form.validate(name -> List.of()).stream()
                   .map(PolicyFieldError::name)
                   .collect(Collectors.toSet());
           form.blanks().stream()
-              .filter(field -> !field.first() && wrong.contains(field.name()))
+              .filter(field -> !field.first() && errors.contains(field.name()))
               .forEach(field -> needed.add(form.part() + ": " + field.label()));
         }
       }

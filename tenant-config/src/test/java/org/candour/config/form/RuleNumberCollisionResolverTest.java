@@ -25,12 +25,12 @@ class RuleNumberCollisionResolverTest {
    * Adds a quorum as a form does, taking the next rule number from the text that the form was
    * opened on.
    */
-  private static String quorum(EditablePolicy policy, String at, String says) {
+  private static String quorum(EditablePolicy policy, String at, String message) {
     return new YamlEdit.Put(
             at,
             Map.of(
                 "rule", PolicyIdGenerator.rule("ST-A-01", policy.rules()),
-                "says", says,
+                "says", message,
                 "cites", "Policy",
                 "level", "inform",
                 "at least", "3",
@@ -96,7 +96,7 @@ class RuleNumberCollisionResolverTest {
                     + " at least: 10, online: counts }");
     EditablePolicy both = EditablePolicy.of(same).orElseThrow();
     PolicySectionForm form = PolicySectionForm.of(both, BOARD, "quorum");
-    assertEquals("Ten must be there.", form.rule().orElseThrow().says(), "its own words");
+    assertEquals("Ten must be there.", form.rule().orElseThrow().message(), "its own words");
     assertEquals("Three must be there.", form.rule().orElseThrow().twin());
     assertEquals(0, form.rule().orElseThrow().others());
 

@@ -41,11 +41,11 @@ class MutationsAppearInComparisonTest {
             .orElseThrow()
             .root();
     PlainPolicy was = PlainPolicy.of(read(RuleRemover.hoistRules(root, root, Optional.empty())));
-    String words = PolicyMarkdownRenderer.of(was);
+    String text = PolicyMarkdownRenderer.of(was);
     List<Mutation> bends = new ArrayList<>(MutationGenerator.of(root));
     Collections.shuffle(bends, new Random(SEED));
     int changed = 0;
-    List<String> wrong = new ArrayList<>();
+    List<String> errors = new ArrayList<>();
     for (Mutation bend : bends.subList(0, Math.min(SAMPLE, bends.size()))) {
       Optional<PlainPolicy> is = MutantParser.read(bend.root()).map(PlainPolicy::of);
       if (is.isEmpty()) {
@@ -54,15 +54,15 @@ class MutationsAppearInComparisonTest {
       List<PolicyChanges.Changed> all = PolicyChanges.between(was, is.get()).all();
       if (!all.isEmpty()) {
         changed++;
-      } else if (!PolicyMarkdownRenderer.of(is.get()).equals(words)) {
-        wrong.add(bend.describe() + ": nothing is told");
+      } else if (!PolicyMarkdownRenderer.of(is.get()).equals(text)) {
+        errors.add(bend.describe() + ": nothing is told");
       }
       all.stream()
           .filter(otherChanged -> otherChanged.was().equals(otherChanged.is()))
-          .forEach(otherChanged -> wrong.add(bend.describe() + ": " + otherChanged));
+          .forEach(otherChanged -> errors.add(bend.describe() + ": " + otherChanged));
     }
     assertTrue(changed > 0, "none could be tried");
-    assertEquals(List.of(), wrong);
+    assertEquals(List.of(), errors);
   }
 
   private static Framework read(YamlNode.Keys root) {

@@ -48,7 +48,7 @@ class PlainPolicyMutationTest {
             .root();
     Framework straight =
         MutantParser.read(RuleRemover.hoistRules(root, root, Optional.empty())).orElseThrow();
-    String words = describe(straight);
+    String text = describe(straight);
     List<Mutation> bends = new ArrayList<>(MutationGenerator.of(root));
     Collections.shuffle(bends, new Random(SEED));
     int tried = 0;
@@ -56,7 +56,7 @@ class PlainPolicyMutationTest {
     for (Mutation bend : bends.subList(0, WHOLE ? bends.size() : Math.min(SAMPLE, bends.size()))) {
       Optional<Framework> bent = MutantParser.read(bend.root()).filter(f -> !f.equals(straight));
       tried += bent.isPresent() ? 1 : 0;
-      if (bent.map(f -> describe(f).equals(words)).orElse(false)) {
+      if (bent.map(f -> describe(f).equals(text)).orElse(false)) {
         silent.add(bend.describe());
       }
     }

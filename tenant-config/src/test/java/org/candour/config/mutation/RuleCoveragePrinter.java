@@ -45,7 +45,7 @@ final class RuleCoveragePrinter {
             + " % noticed ("
             + bent.unread()
             + " more were refused by the reader); unnoticed:");
-    bent.unnoticed().forEach(words -> lines.add("    " + words));
+    bent.unnoticed().forEach(text -> lines.add("    " + text));
     System.out.println(String.join(System.lineSeparator(), lines));
   }
 

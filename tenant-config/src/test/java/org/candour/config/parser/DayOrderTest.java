@@ -98,7 +98,7 @@ class DayOrderTest {
         .orElseGet(() -> new Value.Moment(new OnDate(LocalDate.parse(text))));
   }
 
-  private Ruling submit(JournalEvent... what) {
+  private Ruling submit(JournalEvent... events) {
     CaseFile caseFile =
         new CaseFile(
             JournalSubject.ofCase("case-1"),
@@ -117,7 +117,7 @@ class DayOrderTest {
         Engine.validate(
             caseFile,
             new Proposal(
-                List.of(what),
+                List.of(events),
                 new AtInstant(NOW),
                 NOW,
                 new Actor(MANAGER, "manager"),
@@ -138,7 +138,7 @@ class DayOrderTest {
   }
 
   private static String refusal(Ruling ruling) {
-    return assertInstanceOf(Ruling.Refused.class, ruling).reasons().get(0).says();
+    return assertInstanceOf(Ruling.Refused.class, ruling).reasons().get(0).message();
   }
 
   @Test

@@ -71,7 +71,7 @@ final class CaseDriver {
   private final List<JournalEntry> journal = new ArrayList<>();
   private final Map<String, List<JournalEntry>> bodies = new HashMap<>();
   private Instant now = Instant.parse("2026-03-02T09:00:00Z");
-  private PersonId who = new PersonId("nobody");
+  private PersonId personId = new PersonId("nobody");
   private EntryBasis basis = EntryBasis.ACT;
   private Optional<String> why = Optional.empty();
   private Optional<EventTime> happened = Optional.empty();
@@ -128,7 +128,7 @@ final class CaseDriver {
 
   /** Sets the acting user. */
   CaseDriver by(String person) {
-    who = new PersonId(person);
+    personId = new PersonId(person);
     basis = EntryBasis.ACT;
     why = Optional.empty();
     happened = Optional.empty();
@@ -147,9 +147,14 @@ final class CaseDriver {
     return this;
   }
 
-  private Proposal proposal(List<JournalEvent> what) {
+  private Proposal proposal(List<JournalEvent> events) {
     return new Proposal(
-        what, happened.orElse(new AtInstant(now)), now, new Actor(who, "somebody"), basis, why);
+        events,
+        happened.orElse(new AtInstant(now)),
+        now,
+        new Actor(personId, "somebody"),
+        basis,
+        why);
   }
 
   CaseFile caseFile() {
@@ -166,8 +171,8 @@ final class CaseDriver {
   }
 
   /** Submits the events to the engine and appends them if they are accepted. */
-  Ruling submit(JournalEvent... what) {
-    Ruling ruling = Engine.validate(caseFile(), proposal(List.of(what)));
+  Ruling submit(JournalEvent... events) {
+    Ruling ruling = Engine.validate(caseFile(), proposal(List.of(events)));
     if (ruling instanceof Ruling.Admitted admitted) {
       journal.addAll(admitted.entries());
     }
@@ -198,8 +203,8 @@ final class CaseDriver {
   }
 
   /** Submits the events and fails the test, with the reasons, if they are refused. */
-  CaseDriver does(JournalEvent... what) {
-    Ruling ruling = submit(what);
+  CaseDriver does(JournalEvent... events) {
+    Ruling ruling = submit(events);
     if (ruling instanceof Ruling.Refused refused) {
       throw new AssertionError("refused: " + describe(refused.reasons()));
     }
@@ -207,8 +212,8 @@ final class CaseDriver {
   }
 
   /** Asserts that the events are refused and returns the reasons as text. */
-  String refused(JournalEvent... what) {
-    Ruling ruling = submit(what);
+  String refused(JournalEvent... events) {
+    Ruling ruling = submit(events);
     if (ruling instanceof Ruling.Refused refused) {
       return describe(refused.reasons());
     }
@@ -219,7 +224,7 @@ final class CaseDriver {
     StringBuilder all = new StringBuilder();
     for (Reason r : reasons) {
       all.append(r.rule().map(rule -> rule.id() + ": ").orElse(""))
-          .append(r.says())
+          .append(r.message())
           .append(r.remedy().map(m -> " [" + m + "]").orElse(""))
           .append('\n');
     }
@@ -268,16 +273,16 @@ final class CaseDriver {
    */
   String meeting(String body, String step, String... present) {
     String meeting = "m" + ++items;
-    List<JournalEvent> what = new ArrayList<>();
-    what.add(new MeetingEvent.MeetingCalled(meeting, new AtInstant(now), MeetingMode.IN_ROOM));
-    what.add(new AgendaEvent.ItemListed(meeting, "i" + items, "case", REVIEW, step));
+    List<JournalEvent> events = new ArrayList<>();
+    events.add(new MeetingEvent.MeetingCalled(meeting, new AtInstant(now), MeetingMode.IN_ROOM));
+    events.add(new AgendaEvent.ItemListed(meeting, "i" + items, "case", REVIEW, step));
     for (String person : present) {
       String agency =
           new Appointments(appointments)
               .agenciesOf(new PersonId(person), LondonTime.dayOf(now)).stream()
                   .findFirst()
                   .orElse("");
-      what.add(
+      events.add(
           new AttendanceEvent.Arrived(
               meeting,
               new PersonId(person),
@@ -286,8 +291,8 @@ final class CaseDriver {
               AttendanceClass.MEMBER,
               MeetingMode.IN_ROOM));
     }
-    what.add(new AttendanceEvent.ChairTaken(meeting, new PersonId(present[0])));
-    Ruling ruling = Engine.validate(bodyFile(body), proposal(what));
+    events.add(new AttendanceEvent.ChairTaken(meeting, new PersonId(present[0])));
+    Ruling ruling = Engine.validate(bodyFile(body), proposal(events));
     if (ruling instanceof Ruling.Refused refused) {
       throw new AssertionError("meeting refused: " + describe(refused.reasons()));
     }

@@ -108,11 +108,11 @@ class EngineBenchmark {
     long letters = 0;
     for (ReviewStatus review : assessment.reviews()) {
       for (StepDeadline due : review.due()) {
-        letters += due.says().length();
+        letters += due.message().length();
       }
       for (Offer offer : review.offers()) {
         for (Reason reason : offer.refused()) {
-          letters += reason.says().length();
+          letters += reason.message().length();
         }
       }
     }

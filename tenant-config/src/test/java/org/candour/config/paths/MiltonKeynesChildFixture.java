@@ -195,6 +195,6 @@ final class MiltonKeynesChildFixture {
 
   private static JournalEvent corrects(JournalEntry fact, Value value) {
     return new CorrectionEvent.Corrected(
-        fact.place(), "looked-after", Map.of("looked-after", value));
+        fact.sequence(), "looked-after", Map.of("looked-after", value));
   }
 }

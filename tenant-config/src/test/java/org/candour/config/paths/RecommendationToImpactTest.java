@@ -129,7 +129,7 @@ class RecommendationToImpactTest {
 
   @Test
   void an_empty_plan_can_be_recorded_as_not_needed_and_the_replaced_question_is_not_asked() {
-    assertThat(c.review().offers()).flatExtracting(Offer::asks).isEmpty();
+    assertThat(c.review().offers()).flatExtracting(Offer::questions).isEmpty();
     c.by("director").does(plan("none"));
   }
 

@@ -104,7 +104,7 @@ class StockportTest {
               .items()
               .get(0)
               .quorum()
-              .says()
+              .message()
               .contains("not set in the policy"));
       path.does(
           path.decides(PANEL, meeting, "panel-decision", "scr-consideration", reasons(Map.of())));

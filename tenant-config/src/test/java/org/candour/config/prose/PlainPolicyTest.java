@@ -112,7 +112,7 @@ class PlainPolicyTest {
               clause -> {
                 assertTrue(rules.contains(clause.rule()), clause.toString());
                 assertFalse(clause.statements().isEmpty(), clause.toString());
-                assertFalse(clause.rule().cites().words().isBlank(), clause.toString());
+                assertFalse(clause.rule().cites().displayText().isBlank(), clause.toString());
               });
     }
 
@@ -153,7 +153,7 @@ class PlainPolicyTest {
           .forEach(seat -> assertTrue(page.contains(seat.name()), seat.name()));
       framework.reviews().values().stream()
           .flatMap(type -> type.steps().stream())
-          .flatMap(step -> step.asks().stream())
+          .flatMap(step -> step.questions().stream())
           .forEach(
               question ->
                   assertTrue(page.contains(question.field().label()), question.field().label()));

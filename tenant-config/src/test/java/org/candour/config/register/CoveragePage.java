@@ -93,7 +93,13 @@ final class CoveragePage {
       remaining.forEach(
           line ->
               page.append(
-                  "| " + line.rule() + " | " + rule(line).says() + " | " + line.detail() + " |\n"));
+                  "| "
+                      + line.rule()
+                      + " | "
+                      + rule(line).message()
+                      + " | "
+                      + line.detail()
+                      + " |\n"));
     }
   }
 

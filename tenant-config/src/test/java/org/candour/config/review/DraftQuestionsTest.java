@@ -93,7 +93,7 @@ class DraftQuestionsTest {
         .contains("is set to 3 working days.");
     assertThat(answer(questions, draft, "keep")).isEqualTo(draft);
     String reworded = answer(questions, draft, "here");
-    assertThat(rules(reworded).get("NA-C-02").says())
+    assertThat(rules(reworded).get("NA-C-02").text())
         .contains("within 5 working days")
         .endsWith("In our own policy, this is 3 working days.");
     assertThat(compare(BASE, reworded).mismatches()).isEmpty();
@@ -114,12 +114,12 @@ class DraftQuestionsTest {
 
   @Test
   void aSharedRuleChangesOnlyHereUntilTheAuthorSaysEverywhere() {
-    String old = rules(BASE).get("NA-C-05").says();
+    String old = rules(BASE).get("NA-C-05").text();
     for (String at : List.of("reviews.death-notice", "case duties.care-death-notice")) {
       SharedRule.Confined edit =
           SharedRule.confine(editable(BASE), editable(BASE.replace(old, "Our own sentence.")), at);
 
-      assertThat(rules(edit.text()).get("NA-C-05").says()).isEqualTo(old);
+      assertThat(rules(edit.text()).get("NA-C-05").text()).isEqualTo(old);
       assertThat(editable(edit.text()).keys(at)).containsEntry("says", "Our own sentence.");
       DraftQuestions questions =
           DraftQuestions.none().withSharedRules(editable(edit.text()), edit.detached());
@@ -129,7 +129,7 @@ class DraftQuestionsTest {
           .asString()
           .matches(".*only here, or in all \\d+ places\\?");
       Map<String, Rule> everywhere = rules(answer(questions, edit.text(), "everywhere"));
-      assertThat(everywhere.get("NA-C-05").says()).isEqualTo("Our own sentence.");
+      assertThat(everywhere.get("NA-C-05").text()).isEqualTo("Our own sentence.");
       assertThat(everywhere.keySet()).isEqualTo(rules(BASE).keySet());
     }
   }

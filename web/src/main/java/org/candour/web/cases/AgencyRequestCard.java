@@ -95,7 +95,7 @@ public record AgencyRequestCard(
             .orElse(""),
         overdue,
         needed(request),
-        request.words().orElse(""),
+        request.text().orElse(""),
         Sentence.capitalise(Sentence.and(request.readers())),
         href,
         request.saved().stream().anyMatch(ReturnView.Saved::says),

@@ -24,7 +24,7 @@ public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
   }
 
   private static String what(ListRows.AccessLogRow row) {
-    return row.what().words() + (row.part().isEmpty() ? "" : ": " + row.part());
+    return row.kind().displayText() + (row.part().isEmpty() ? "" : ": " + row.part());
   }
 
   /** Maps a page of access log entries to rows. */
@@ -33,7 +33,11 @@ public record CaseAccessLogPage(CaseHeader head, List<Row> rows, Pager pager) {
         .map(
             r ->
                 new Row(
-                    new AtInstant(r.at()).words(), r.name(), r.capacity(), what(r), r.refused()))
+                    new AtInstant(r.at()).displayText(),
+                    r.name(),
+                    r.capacity(),
+                    what(r),
+                    r.refused()))
         .toList();
   }
 }

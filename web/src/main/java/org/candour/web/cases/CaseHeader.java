@@ -42,20 +42,20 @@ public record CaseHeader(
   /**
    * The notice that a case was opened by mistake.
    *
-   * @param says the notice text; empty if the case was not opened by mistake
+   * @param message the notice text; empty if the case was not opened by mistake
    * @param why the reason given
    * @param instead the reference of the case that it duplicates; empty if there is none
    * @param href the URL of that case; empty if the user has no access to it
    * @param withdraw the URL where the business unit withdraws the notice; empty for other users
    */
-  public record Mistake(String says, String why, String instead, String href, String withdraw) {
+  public record Mistake(String message, String why, String instead, String href, String withdraw) {
     static Mistake of(CaseView view, String base) {
       return view.assessment()
           .mistake()
           .map(
               openedByMistake ->
                   new Mistake(
-                      says(view, openedByMistake),
+                      message(view, openedByMistake),
                       why(view, openedByMistake),
                       openedByMistake.instead().orElse(""),
                       "",
@@ -66,24 +66,24 @@ public record CaseHeader(
     private static String withdraw(CaseView view, String base, OpenedByMistake openedByMistake) {
       return view.caller().inBusinessUnit() && view.erased().isEmpty()
           ? base
-              + Urls.of("history", Long.toString(openedByMistake.place()), "correct")
+              + Urls.of("history", Long.toString(openedByMistake.sequence()), "correct")
               + "?field="
               + Corrected.WITHDRAWN
           : "";
     }
 
-    private static String says(CaseView view, OpenedByMistake openedByMistake) {
+    private static String message(CaseView view, OpenedByMistake openedByMistake) {
       return (view.assessment().matter().isPresent() ? "This" : "This case")
           + " was opened by mistake. It was closed on "
-          + openedByMistake.when().words()
+          + openedByMistake.when().displayText()
           + ". Its history is kept, and it has no tasks.";
     }
 
     private static String why(CaseView view, OpenedByMistake openedByMistake) {
       return view.history().stream()
-          .filter(entry -> entry.place() == openedByMistake.place())
-          .flatMap(entry -> Stream.ofNullable(entry.what().answers().get("reason")))
-          .map(reason -> reason.open().words())
+          .filter(entry -> entry.sequence() == openedByMistake.sequence())
+          .flatMap(entry -> Stream.ofNullable(entry.event().answers().get("reason")))
+          .map(reason -> reason.open().displayText())
           .findFirst()
           .orElse("");
     }
@@ -122,7 +122,7 @@ public record CaseHeader(
             base,
             tabs,
             new Mistake(
-                mistake.says(),
+                mistake.message(),
                 mistake.why(),
                 mistake.instead(),
                 cases + Urls.of(mistake.instead()),
@@ -154,7 +154,7 @@ public record CaseHeader(
 
   /** Returns the URL of a case. */
   public static String url(Caller caller, String reference) {
-    return Urls.of("p", caller.who().partnership().value(), "cases", reference);
+    return Urls.of("p", caller.user().partnership().value(), "cases", reference);
   }
 
   /**
@@ -184,7 +184,7 @@ public record CaseHeader(
                     .withBreadcrumbs(
                         Link.to(
                             "Business",
-                            Urls.of("p", caller.who().partnership().value(), "business")),
+                            Urls.of("p", caller.user().partnership().value(), "business")),
                         Link.to(view.title(), url(caller, view.reference()))))
         .orElseGet(() -> subpage(caller, view.reference(), view.title(), title));
   }
@@ -196,6 +196,6 @@ public record CaseHeader(
   }
 
   private static Link list(Caller caller) {
-    return Link.to("Cases", Urls.of("p", caller.who().partnership().value(), "cases"));
+    return Link.to("Cases", Urls.of("p", caller.user().partnership().value(), "cases"));
   }
 }

@@ -68,8 +68,8 @@ public class CaseListController extends AbstractController {
     String wanted = text.strip().substring(0, Math.min(MAX_TEXT_LENGTH, text.strip().length()));
     SearchResults results =
         filter.isEmpty()
-            ? listService.search(caller.who(), wanted, Math.max(1, page))
-            : SearchResults.listing(listService.cases(caller.who(), filter, Math.max(1, page)));
+            ? listService.search(caller.user(), wanted, Math.max(1, page))
+            : SearchResults.listing(listService.cases(caller.user(), filter, Math.max(1, page)));
     return render(caller, results, wanted, filter, done);
   }
 

@@ -63,7 +63,7 @@ public record CaseListPage(
 
   static CaseListPage of(
       SearchResults results, Caller caller, String text, CaseListFilter filter, Instant now) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     ListRows.Page<ListRows.CaseRow> page = results.cases();
     boolean onlyThisPage =
         (!results.notSearched().isEmpty() || !filter.isEmpty()) && page.pages() > 1;
@@ -95,7 +95,7 @@ public record CaseListPage(
     String casePage = base + Urls.of("cases", reference);
     return switch (found.source()) {
       case NAME -> casePage;
-      case ENTRY -> casePage + "/history#entry-" + found.place();
+      case ENTRY -> casePage + "/history#entry-" + found.sequence();
       case NOTE -> casePage + "/notes";
       case MINUTES ->
           found

@@ -33,7 +33,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
                   + step.step().doneName()
                   + "” relates to a decision that was withdrawn. If it must be done again, withdraw"
                   + " this entry to reopen the task",
-              base + "/history#entry-" + step.place().orElseThrow()));
+              base + "/history#entry-" + step.sequence().orElseThrow()));
     }
     int findings = view.assessment().findings().size();
     if (findings > 0) {
@@ -58,7 +58,7 @@ public record CaseNotices(CaseView view, String base, Map<String, Respondents> r
     for (Gaps.Gap gap : Gaps.in(view.assessment(), view.history())) {
       notices.add(
           Link.to(
-              view.words().title(gap.entry()) + ". " + gap.description(),
+              view.formatter().title(gap.entry()) + ". " + gap.description(),
               GapLinks.url(view, base, gap)));
     }
     int requests = view.accessManagement().waiting();

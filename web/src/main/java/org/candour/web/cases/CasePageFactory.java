@@ -46,14 +46,15 @@ public record CasePageFactory(CaseView view) {
 
   /** Returns the meeting records with open findings that the user can confirm or dispute. */
   List<StepsPage.Recorded> recordsToConfirm() {
-    Set<Long> places =
+    Set<Long> sequences =
         view.assessment().findings().stream()
-            .map(Assessment.Attention::place)
+            .map(Assessment.Attention::sequence)
             .collect(Collectors.toSet());
     return view.history().stream()
-        .filter(entry -> places.contains(entry.place()) && !confirmationUrl(entry).isEmpty())
+        .filter(entry -> sequences.contains(entry.sequence()) && !confirmationUrl(entry).isEmpty())
         .map(
-            entry -> new StepsPage.Recorded(view.words().of(entry).title(), confirmationUrl(entry)))
+            entry ->
+                new StepsPage.Recorded(view.formatter().of(entry).title(), confirmationUrl(entry)))
         .toList();
   }
 
@@ -75,9 +76,9 @@ public record CasePageFactory(CaseView view) {
 
   /** Returns at most this many entries, newest first. */
   public List<HistoryItem> latestEvents(int count) {
-    CaseEntryFormatter formatter = view.words();
+    CaseEntryFormatter formatter = view.formatter();
     return view.history().stream()
-        .sorted(Comparator.comparing(JournalEntry::place).reversed())
+        .sorted(Comparator.comparing(JournalEntry::sequence).reversed())
         .limit(count)
         .map(e -> new HistoryItem(formatter.of(e), links(e)))
         .toList();
@@ -95,7 +96,7 @@ public record CasePageFactory(CaseView view) {
   private Set<Long> awaitingConfirmation() {
     return KnownEntry.upTo(Instant.MAX, view.history()).stream()
         .filter(KnownEntry::awaitsConfirmation)
-        .map(KnownEntry::place)
+        .map(KnownEntry::sequence)
         .collect(Collectors.toSet());
   }
 
@@ -104,29 +105,29 @@ public record CasePageFactory(CaseView view) {
    * otherwise empty.
    */
   private String confirmationUrl(JournalEntry entry) {
-    PersonId person = caller().who().person();
+    PersonId person = caller().user().person();
     boolean asked =
         entry
-            .what()
+            .event()
             .basedOnSitting()
             .filter(
                 sitting ->
-                    (caller().inBusinessUnit() && awaitingConfirmation().contains(entry.place()))
+                    (caller().inBusinessUnit() && awaitingConfirmation().contains(entry.sequence()))
                         || sitting.present().stream().anyMatch(a -> a.person().equals(person)))
             .isPresent();
     return asked
         ? CaseHeader.url(caller(), view.reference())
-            + Urls.of("history", Long.toString(entry.place()), "meeting")
+            + Urls.of("history", Long.toString(entry.sequence()), "meeting")
         : "";
   }
 
   private String proofUrl(JournalEntry entry) {
     boolean decides =
-        entry.what() instanceof DecisionEvent.DecisionMade
-            || entry.what() instanceof DecisionEvent.DisagreementSettled;
+        entry.event() instanceof DecisionEvent.DecisionMade
+            || entry.event() instanceof DecisionEvent.DisagreementSettled;
     return decides
         ? CaseHeader.url(caller(), view.reference())
-            + Urls.of("history", Long.toString(entry.place()), "proof")
+            + Urls.of("history", Long.toString(entry.sequence()), "proof")
         : "";
   }
 

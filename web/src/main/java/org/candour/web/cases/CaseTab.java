@@ -96,14 +96,14 @@ enum CaseTab {
     return view.history().stream()
             .anyMatch(
                 entry ->
-                    entry.what() instanceof FileEvent.FileAttached file
+                    entry.event() instanceof FileEvent.FileAttached file
                         && file.document().isPresent())
         || view.assessment().reviews().stream()
             .flatMap(review -> review.steps().stream())
             .filter(
                 step ->
                     step.state() == StepStatus.State.OPEN || step.state() == StepStatus.State.MET)
-            .flatMap(step -> step.step().asks().stream())
+            .flatMap(step -> step.step().questions().stream())
             .anyMatch(question -> question.isUpload() && question.rule().isPresent());
   }
 
@@ -123,7 +123,7 @@ enum CaseTab {
   private static boolean isScrutinised(CaseView view) {
     return !view.isLimited()
         && (view.caller().scrutineer()
-            || view.history().stream().anyMatch(entry -> entry.what() instanceof ScrutinyEvent));
+            || view.history().stream().anyMatch(entry -> entry.event() instanceof ScrutinyEvent));
   }
 
   private static boolean isReviewer(CaseView view) {
@@ -133,6 +133,6 @@ enum CaseTab {
   /** A lead contact who does not read the case in full has no Family tab to find their page on. */
   private static boolean leadsContactOnly(CaseView view) {
     return view.isLimited()
-        && Contacts.lead(view.history()).equals(Optional.of(view.caller().who().person()));
+        && Contacts.lead(view.history()).equals(Optional.of(view.caller().user().person()));
   }
 }

@@ -44,7 +44,7 @@ public record CommandForm(
   /** The validated answers. */
   public record Answers(Map<String, Value> values) {
     public Optional<String> optional(String id) {
-      return Optional.ofNullable(values.get(id)).map(Value::words);
+      return Optional.ofNullable(values.get(id)).map(Value::displayText);
     }
 
     public String text(String id) {
@@ -139,7 +139,7 @@ public record CommandForm(
         back,
         questions,
         dated,
-        CommandOptionFields.of(sent, errors.stream().anyMatch(FieldError::yields), "", errors),
+        CommandOptionFields.of(sent, errors.stream().anyMatch(FieldError::overridable), "", errors),
         merge(sent).map(FormMerge::shown).orElse(""),
         ErrorSummary.of(errors));
   }

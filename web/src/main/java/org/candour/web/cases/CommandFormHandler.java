@@ -41,7 +41,7 @@ public record CommandFormHandler(
                     casework
                         .cases()
                         .execute(
-                            view.caller().who(),
+                            view.caller().user(),
                             view.reference(),
                             command,
                             CommandOptionFields.options(sent)),

@@ -59,42 +59,42 @@ public record CorrectableEntry(CaseView view, JournalEntry entry) {
    * scrutineer's note and an answer to a decision can be corrected only by their author.
    */
   public boolean mayBeCorrectedBy(Caller caller) {
-    boolean own = entry.metadata().by().person().equals(caller.who().person());
-    return !NOTHING_TO_CORRECT.contains(entry.what().getClass())
-        && !(entry.what() instanceof FamilyEvent)
-        && !(entry.what() instanceof ScrutinyAuditEvent)
-        && !(entry.what() instanceof AuditEvent)
-        && !(entry.what() instanceof LearningEvent learning && !learning.canBeWithdrawn())
-        && !(entry.what() instanceof ContactEvent.ContactDetailsRecorded)
-        && !(entry.what() instanceof ContactEvent.FamilyContactNamed)
-        && !(entry.what() instanceof CommissionEvent.ReviewerAppointed)
-        && !(entry.what() instanceof CommissionEvent.ReviewerRemoved)
+    boolean own = entry.metadata().by().person().equals(caller.user().person());
+    return !NOTHING_TO_CORRECT.contains(entry.event().getClass())
+        && !(entry.event() instanceof FamilyEvent)
+        && !(entry.event() instanceof ScrutinyAuditEvent)
+        && !(entry.event() instanceof AuditEvent)
+        && !(entry.event() instanceof LearningEvent learning && !learning.canBeWithdrawn())
+        && !(entry.event() instanceof ContactEvent.ContactDetailsRecorded)
+        && !(entry.event() instanceof ContactEvent.FamilyContactNamed)
+        && !(entry.event() instanceof CommissionEvent.ReviewerAppointed)
+        && !(entry.event() instanceof CommissionEvent.ReviewerRemoved)
         && !corrected().withdrawn()
         && view.erased().isEmpty()
-        && (entry.what() instanceof ScrutinyEvent.ScrutinyNoted
+        && (entry.event() instanceof ScrutinyEvent.ScrutinyNoted
             ? own && caller.scrutineer()
-            : own || (caller.inBusinessUnit() && !view.answered().contains(entry.place())));
+            : own || (caller.inBusinessUnit() && !view.answered().contains(entry.sequence())));
   }
 
   /** Whether the entry's answers may be changed. Otherwise it is withdrawn and recorded again. */
   public boolean mayChangeAnswers() {
     return mayChangeTime()
-        && !(entry.what() instanceof CommissionEvent)
-        && entry.what().attachedFile().isEmpty();
+        && !(entry.event() instanceof CommissionEvent)
+        && entry.event().attachedFile().isEmpty();
   }
 
   public boolean mayChangeTime() {
-    return !(entry.what() instanceof ContactEvent || entry.what() instanceof LearningEvent);
+    return !(entry.event() instanceof ContactEvent || entry.event() instanceof LearningEvent);
   }
 
   /** Whether the entry may be withdrawn. The opening of a review may not. */
   public boolean mayBeWithdrawn() {
-    return !(entry.what() instanceof ReviewEvent.ReviewOpened);
+    return !(entry.event() instanceof ReviewEvent.ReviewOpened);
   }
 
   /** Returns the URL of the correction form. */
   String href(Caller caller) {
     return CaseHeader.url(caller, view.reference())
-        + Urls.of("history", Long.toString(entry.place()), "correct");
+        + Urls.of("history", Long.toString(entry.sequence()), "correct");
   }
 }

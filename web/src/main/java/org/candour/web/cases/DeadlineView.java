@@ -19,7 +19,7 @@ import org.candour.web.common.ReasonView;
  * @param responsibleParty who is responsible, with a note if the role is vacant
  * @param unassignedReason that note alone; empty if the role is filled
  * @param day the formatted date; empty until there is one
- * @param says the starting point and the calculation
+ * @param message the starting point and the calculation
  * @param notes caveats about the date
  */
 public record DeadlineView(
@@ -28,7 +28,7 @@ public record DeadlineView(
     String unassignedReason,
     String day,
     Badge badge,
-    String says,
+    String message,
     List<String> notes,
     ReasonView rule) {
 
@@ -39,7 +39,7 @@ public record DeadlineView(
         due.unassignedReason().orElse(""),
         day(due),
         Badge.of(due, now),
-        due.says(),
+        due.message(),
         notes(due),
         ReasonView.of(due.rule()));
   }
@@ -49,8 +49,11 @@ public record DeadlineView(
     return name
         + due.unassignedReason()
             .map(
-                says ->
-                    " (" + says.substring(0, 1).toLowerCase(Locale.UK) + says.substring(1) + ")")
+                message ->
+                    " ("
+                        + message.substring(0, 1).toLowerCase(Locale.UK)
+                        + message.substring(1)
+                        + ")")
             .orElse("");
   }
 
@@ -68,7 +71,7 @@ public record DeadlineView(
   }
 
   private DeadlineView owedBy(String others) {
-    return new DeadlineView(name, others, unassignedReason, day, badge, says, notes, rule);
+    return new DeadlineView(name, others, unassignedReason, day, badge, message, notes, rule);
   }
 
   /**

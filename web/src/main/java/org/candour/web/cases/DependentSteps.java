@@ -21,7 +21,7 @@ public record DependentSteps(CaseView view) {
 
   /** Returns the steps that were completed later and depend on the step that this entry met. */
   public List<StepStatus> of(JournalEntry entry) {
-    return status(entry).flatMap(StepStatus::place).equals(Optional.of(entry.place()))
+    return status(entry).flatMap(StepStatus::sequence).equals(Optional.of(entry.sequence()))
         ? completedAfter(entry).toList()
         : List.of();
   }
@@ -36,39 +36,40 @@ public record DependentSteps(CaseView view) {
   }
 
   private Stream<StepStatus> outdatedBy(JournalEntry withdrawal) {
-    if (!(withdrawal.what() instanceof Corrected corrected)
+    if (!(withdrawal.event() instanceof Corrected corrected)
         || !corrected.field().equals(Corrected.WITHDRAWN)) {
       return Stream.empty();
     }
     return view.history().stream()
-        .filter(entry -> entry.place() == corrected.place() && isSupersededDecision(entry))
+        .filter(entry -> entry.sequence() == corrected.place() && isSupersededDecision(entry))
         .flatMap(this::completedAfter)
-        .filter(step -> step.place().orElseThrow() < withdrawal.place());
+        .filter(step -> step.sequence().orElseThrow() < withdrawal.sequence());
   }
 
   private boolean isSupersededDecision(JournalEntry entry) {
     Optional<String> option =
-        entry.what() instanceof DecisionMade made
+        entry.event() instanceof DecisionMade made
             ? Optional.of(made.option())
-            : entry.what() instanceof DisagreementSettled settled
+            : entry.event() instanceof DisagreementSettled settled
                 ? Optional.of(settled.option())
                 : Optional.empty();
     return option.isPresent() && !status(entry).flatMap(StepStatus::outcome).equals(option);
   }
 
   private Optional<StepStatus> status(JournalEntry entry) {
-    return ReviewStepKey.from(entry.what())
+    return ReviewStepKey.from(entry.event())
         .flatMap(key -> view.assessment().review(key.review()).flatMap(r -> r.step(key.step())));
   }
 
   private Stream<StepStatus> completedAfter(JournalEntry entry) {
-    return ReviewStepKey.from(entry.what()).stream()
+    return ReviewStepKey.from(entry.event()).stream()
         .filter(key -> view.reads(key.review()))
         .flatMap(
             key ->
                 view.assessment().review(key.review()).stream()
                     .flatMap(review -> following(review, key.step())))
-        .filter(step -> step.place().filter(place -> place > entry.place()).isPresent());
+        .filter(
+            step -> step.sequence().filter(sequence -> sequence > entry.sequence()).isPresent());
   }
 
   private static Stream<StepStatus> following(ReviewStatus review, String first) {

@@ -14,7 +14,7 @@ public final class EntryErasurePolicy {
   /** Whether the caller is in the business unit and the entry still holds personal data. */
   public static boolean canErase(Caller caller, JournalEntry entry) {
     return caller.inBusinessUnit()
-        && entry.what().answers().values().stream().anyMatch(EntryErasurePolicy::isErasable);
+        && entry.event().answers().values().stream().anyMatch(EntryErasurePolicy::isErasable);
   }
 
   /** Whether the value is personal data that has not been erased. */
@@ -27,7 +27,7 @@ public final class EntryErasurePolicy {
   static String href(Caller caller, CaseView view, JournalEntry entry) {
     return canErase(caller, entry)
         ? CaseHeader.url(caller, view.reference())
-            + Urls.of("history", Long.toString(entry.place()), "erase")
+            + Urls.of("history", Long.toString(entry.sequence()), "erase")
         : "";
   }
 }

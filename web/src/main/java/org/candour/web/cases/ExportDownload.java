@@ -29,14 +29,14 @@ public class ExportDownload extends AbstractController {
   @Path("export")
   @RateLimited(RateLimit.EXPORT)
   public Response export() {
-    return file(exports.ofCase(caller().who(), reference));
+    return file(exports.ofCase(caller().user(), reference));
   }
 
   @GET
   @Path("history/{place: \\d{1,9}}/proof")
   @RateLimited(RateLimit.EXPORT)
-  public Response proof(@PathParam("place") long place) {
-    return file(exports.ofDecision(caller().who(), reference, place));
+  public Response proof(@PathParam("place") long sequence) {
+    return file(exports.ofDecision(caller().user(), reference, sequence));
   }
 
   private static Response file(Optional<CaseExportService.Download> file) {

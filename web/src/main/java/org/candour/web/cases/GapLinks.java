@@ -15,7 +15,7 @@ final class GapLinks {
   static String url(CaseView view, String base, Gaps.Gap gap) {
     return remedy(base, gap)
         .filter(page -> view.caller().inBusinessUnit())
-        .orElse(base + "/history#entry-" + gap.entry().place());
+        .orElse(base + "/history#entry-" + gap.entry().sequence());
   }
 
   private static Optional<String> remedy(String base, Gaps.Gap gap) {
@@ -23,7 +23,7 @@ final class GapLinks {
     if (gap.answer().isPresent()) {
       return Optional.of(
           base
-              + Urls.of("history", Long.toString(gap.entry().place()), "correct")
+              + Urls.of("history", Long.toString(gap.entry().sequence()), "correct")
               + "?field="
               + gap.answer().get().id());
     } else if (description.equals(PlanRequirements.GAP)

@@ -11,16 +11,16 @@ import org.candour.engine.text.FormattedEntry;
  *
  * @param links the actions available on the entry
  */
-public record HistoryItem(FormattedEntry words, Links links) {
+public record HistoryItem(FormattedEntry formatted, Links links) {
   /**
    * The URLs of the actions on an entry. Each is empty if unavailable.
    *
    * @param correct corrects the entry
    * @param erase erases its personal data
    * @param proof downloads the proof of a decision
-   * @param said lets an attendee confirm or dispute the meeting record
+   * @param displayText lets an attendee confirm or dispute the meeting record
    */
-  public record Links(String correct, String erase, String proof, String said) {
+  public record Links(String correct, String erase, String proof, String displayText) {
     /** Creates the links of an entry that is not based on a meeting. */
     public Links(String correct, String erase, String proof) {
       this(correct, erase, proof, "");
@@ -28,7 +28,7 @@ public record HistoryItem(FormattedEntry words, Links links) {
   }
 
   /** A flag that the entry received when it was validated. */
-  public record Note(String label, String colour, String says) {
+  public record Note(String label, String colour, String message) {
     static Note of(EntryFlag flag) {
       String colour =
           switch (flag.kind()) {
@@ -43,23 +43,23 @@ public record HistoryItem(FormattedEntry words, Links links) {
 
   /** Whether the entry includes a chronology, which has its own page. */
   public boolean chronology() {
-    return words.answers().stream().anyMatch(FormattedAnswer::chronology);
+    return formatted.answers().stream().anyMatch(FormattedAnswer::chronology);
   }
 
-  public long place() {
-    return words.entry().place();
+  public long sequence() {
+    return formatted.entry().sequence();
   }
 
   /** Returns the entry's URL fragment on the history page. */
   public String anchor() {
-    return "#entry-" + place();
+    return "#entry-" + sequence();
   }
 
   public boolean report() {
-    return words.entry().metadata().basis() == EntryBasis.REPORT;
+    return formatted.entry().metadata().basis() == EntryBasis.REPORT;
   }
 
   public List<Note> notes() {
-    return words.entry().verdict().marks().stream().map(Note::of).toList();
+    return formatted.entry().verdict().marks().stream().map(Note::of).toList();
   }
 }

@@ -33,14 +33,14 @@ public record MeetingLine(String body, String when, String href, Instant starts,
   }
 
   private static List<MeetingLine> undecided(CaseView view) {
-    String base = Urls.of("p", view.caller().who().partnership().value(), "meetings");
+    String base = Urls.of("p", view.caller().user().partnership().value(), "meetings");
     return view.meetings().stream()
         .filter(link -> !isDecided(view, link))
         .map(
             m ->
                 new MeetingLine(
                     m.bodyName(),
-                    m.startsAt().words(m.closed()),
+                    m.startsAt().displayText(m.closed()),
                     base + Urls.of(m.body(), m.meeting()),
                     m.startsAt().start(),
                     m.startsAt().last()))

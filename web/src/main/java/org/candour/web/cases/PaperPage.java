@@ -32,7 +32,7 @@ public record PaperPage(
 
   /** The answers given at one step. */
   public record Answers(
-      String name, String from, String cameTo, List<AnswerLine> lines, List<Table> chronologies) {}
+      String name, String from, String outcome, List<AnswerLine> lines, List<Table> chronologies) {}
 
   /**
    * A table of entries in order.
@@ -67,11 +67,11 @@ public record PaperPage(
 
   private static Answers answers(PaperSource paperSource, CaseView view) {
     List<AnswerLine> lines =
-        paperSource.lines().stream().map(l -> new AnswerLine(l.label(), l.words())).toList();
+        paperSource.lines().stream().map(l -> new AnswerLine(l.label(), l.text())).toList();
     return new Answers(
         paperSource.step().equals(Paper.REFERRAL) ? "The referral" : paperSource.stepName(),
         from(paperSource, view),
-        paperSource.cameTo().orElse(""),
+        paperSource.outcome().orElse(""),
         lines,
         paperSource.lines().stream()
             .flatMap(line -> line.entries().stream())
@@ -84,7 +84,7 @@ public record PaperPage(
             .agency()
             .map(id -> FrameworkNames.agency(view.framework(), id) + ", ")
             .orElse("")
-        + paperSource.happened().words();
+        + paperSource.happened().displayText();
   }
 
   private static List<AnswerLine> given(PaperView paper, PaperStatus paperStatus) {
@@ -108,9 +108,9 @@ public record PaperPage(
 
   private static String summarise(PaperSource paperSource) {
     Stream<String> lines =
-        paperSource.lines().stream().map(line -> line.label() + " " + line.words());
+        paperSource.lines().stream().map(line -> line.label() + " " + line.text());
     String all =
-        Stream.concat(paperSource.cameTo().stream(), lines).collect(Collectors.joining(". "));
+        Stream.concat(paperSource.outcome().stream(), lines).collect(Collectors.joining(". "));
     return all.isEmpty() ? "Answered" : all;
   }
 

@@ -34,7 +34,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
                   + count(plan.actions().size(), "action"),
               List.of(),
               PlanRequirements.of(step, PlanRequirements.agreeingOption(step), plan).stream()
-                  .map(Reason::says)
+                  .map(Reason::message)
                   .toList(),
               url));
     }
@@ -52,7 +52,7 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
                   .map(
                       action ->
                           "Overdue: "
-                              + action.what().words()
+                              + action.description().displayText()
                               + " ("
                               + action
                                   .person()
@@ -89,13 +89,13 @@ public record PlanSummary(String heading, List<String> lines, List<String> missi
                         .map(
                             found ->
                                 "Recommendation: "
-                                    + Sentence.withFullStop(found.text().words())
+                                    + Sentence.withFullStop(found.text().displayText())
                                     + " ")
                         .orElse("")
                     + "Action: "
-                    + Sentence.withFullStop(action.what().words())
+                    + Sentence.withFullStop(action.description().displayText())
                     + " The check found: "
-                    + check.evidence().words())
+                    + check.evidence().displayText())
         .stream();
   }
 

@@ -22,15 +22,15 @@ public record ReferralSummary(String question, String text, String href) {
     return KnownEntry.upTo(Instant.MAX, view.history()).stream()
         .filter(
             entry ->
-                entry.what() instanceof ReviewEvent.ReviewOpened opened
+                entry.event() instanceof ReviewEvent.ReviewOpened opened
                     && opened.review().equals(review.review()))
         .findFirst()
-        .map(entry -> of(entry, review, view, base + "/history#entry-" + entry.place()));
+        .map(entry -> of(entry, review, view, base + "/history#entry-" + entry.sequence()));
   }
 
   private static ReferralSummary of(
       KnownEntry referral, ReviewStatus review, CaseView view, String href) {
-    return Incident.account(view, review, referral.what().answers())
+    return Incident.account(view, review, referral.event().answers())
         .map(account -> new ReferralSummary(account.question(), shorten(account.text()), href))
         .orElse(new ReferralSummary("", "", href));
   }

@@ -54,7 +54,7 @@ public record ReviewPanel(
         review.type().isOfCase() ? "case" : review.review(),
         review.type().name(),
         basis(review, view),
-        review.opened().words(),
+        review.opened().displayText(),
         review.agency().isEmpty() ? "" : FrameworkNames.agency(view.framework(), review.agency()),
         view.reads(review.review()),
         deadlines(review, now, StepDeadline::isOpen),
@@ -90,7 +90,7 @@ public record ReviewPanel(
         view.history().stream()
             .filter(
                 entry ->
-                    entry.what() instanceof GoesByVersion version
+                    entry.event() instanceof GoesByVersion version
                         && (review.type().isOfCase()
                             || version.reviews().contains(review.review())))
             .reduce((first, later) -> later)
@@ -103,13 +103,13 @@ public record ReviewPanel(
     return "All tasks in this review are complete. The last was “"
         + last.by().doneName()
         + "”, on "
-        + last.when().words()
+        + last.when().displayText()
         + ".";
   }
 
   private static String ended(ReviewEnding closed) {
     return "This review ended on "
-        + closed.when().words()
+        + closed.when().displayText()
         + " with “"
         + closed.outcome()
         + "” ("
@@ -137,8 +137,8 @@ public record ReviewPanel(
                     s.outcomeLabel().filter(label -> !label.equals("Done")).orElse(""),
                     s.history()
                         .silence()
-                        .map(silent -> silent.why().says())
-                        .or(() -> s.met().map(w -> w.words()))
+                        .map(silent -> silent.why().message())
+                        .or(() -> s.met().map(w -> w.displayText()))
                         .orElse("")))
         .toList();
   }

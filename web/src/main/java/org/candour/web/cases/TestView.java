@@ -15,7 +15,7 @@ public record TestView(
     String name, String strength, String rule, String cites, SubCondition whole) {
 
   /** A sub-condition with its answer and its own sub-conditions. */
-  public record SubCondition(String says, String answer, String look, List<SubCondition> parts) {
+  public record SubCondition(String message, String answer, String look, List<SubCondition> parts) {
     static SubCondition of(Finding finding) {
       return new SubCondition(
           finding.says(),
@@ -39,7 +39,7 @@ public record TestView(
         report.test().name(),
         label(report.test().strength()),
         report.test().rule().id().value(),
-        report.test().rule().cites().words(),
+        report.test().rule().cites().displayText(),
         SubCondition.of(report.finding()));
   }
 

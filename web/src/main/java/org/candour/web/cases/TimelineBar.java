@@ -33,7 +33,7 @@ public record TimelineBar(
     return new TimelineBar(
         m.badge().look().code(),
         name,
-        new Label(top + 16 + name.size() * LINE, m.badge().words()),
+        new Label(top + 16 + name.size() * LINE, m.badge().text()),
         x,
         middle - HEIGHT / 2,
         Math.max(8, scale.x(to.plusDays(1)) - x),

@@ -68,7 +68,7 @@ public record TimelinePage(
     List<String> late =
         all.stream()
             .filter(m -> m.badge().look() == Badge.Look.OVER)
-            .map(m -> m.name() + " (" + m.badge().words().toLowerCase(java.util.Locale.UK) + ")")
+            .map(m -> m.name() + " (" + m.badge().text().toLowerCase(java.util.Locale.UK) + ")")
             .distinct()
             .toList();
     return done

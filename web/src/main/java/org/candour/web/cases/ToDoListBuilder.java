@@ -163,9 +163,9 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
     boolean begun = !now.isBefore(meeting.startsAt().start());
     return new ToDo(
         begun ? step.step().taskName() : "Prepare for the meeting",
-        Urls.of("p", view.caller().who().partnership().value(), "meetings")
+        Urls.of("p", view.caller().user().partnership().value(), "meetings")
             + Urls.of(meeting.body(), meeting.meeting()),
-        meeting.bodyName() + ", " + meeting.startsAt().words(),
+        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
         badge(step, offer));
   }
 
@@ -191,7 +191,7 @@ public record ToDoListBuilder(ReviewStatus review, CaseView view, String here, I
     String owner =
         step.map(s -> s.step().owner())
             .filter(role -> !view.caller().capacities().contains(role.name()))
-            .map(role -> "For " + role.said())
+            .map(role -> "For " + role.displayText())
             .orElse("");
     return new ToDo(
         offer.label(),

@@ -13,7 +13,7 @@ import org.candour.engine.assessment.StepDeadline;
  *
  * @param look the name of its shape and colour in the style sheet
  */
-public record Badge(Look look, String words) {
+public record Badge(Look look, String text) {
   private static final int DUE_SOON_DAYS = 3;
 
   /** The badge styles. */
@@ -79,7 +79,7 @@ public record Badge(Look look, String words) {
   private static Badge forTargetOrDeadline(boolean target, Instant dueBefore, Instant now) {
     Badge plain = due(dueBefore, now);
     return target && plain.look == Look.OVER
-        ? new Badge(Look.RISK, plain.words.replace("Overdue", "Target passed"))
+        ? new Badge(Look.RISK, plain.text.replace("Overdue", "Target passed"))
         : plain;
   }
 
@@ -88,8 +88,8 @@ public record Badge(Look look, String words) {
     if (late) {
       return new Badge(Look.OVER, days == 0 ? "Overdue since today" : "Overdue by " + count(-days));
     }
-    String words = days == 0 ? "Due today" : days == 1 ? "Due tomorrow" : "Due in " + count(days);
-    return new Badge(days <= DUE_SOON_DAYS ? Look.RISK : Look.TRACK, words);
+    String text = days == 0 ? "Due today" : days == 1 ? "Due tomorrow" : "Due in " + count(days);
+    return new Badge(days <= DUE_SOON_DAYS ? Look.RISK : Look.TRACK, text);
   }
 
   private static String count(long days) {

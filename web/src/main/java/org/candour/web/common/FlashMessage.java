@@ -166,8 +166,8 @@ public enum FlashMessage {
 
   private final String text;
 
-  FlashMessage(String says) {
-    this.text = says;
+  FlashMessage(String message) {
+    this.text = message;
   }
 
   /** Whether a banner's text says that something did not happen as the user would expect. */

@@ -41,7 +41,7 @@ public record Page(
 
   /** Creates the layout for a partnership page in the given menu section. */
   public static Page of(Caller caller, MenuSection section, String title) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     return new Page(
         title,
         false,

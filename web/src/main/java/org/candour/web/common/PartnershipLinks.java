@@ -9,7 +9,7 @@ public final class PartnershipLinks {
 
   /** Returns the links for the user's role. */
   public static List<Link> outsideMenu(Caller caller) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     Link calendar = Link.to("Non-working days", base + "/calendar");
     Link people = Link.to("People", base + "/people");
     Link history = Link.to("Imported history", base + "/history");

@@ -14,28 +14,28 @@ import org.candour.domain.rule.Rule;
  * @param states the rule's text, for a field error whose message does not already include it
  */
 public record ReasonView(
-    String says, String remedy, String rule, String cites, String assumed, String states) {
+    String message, String remedy, String rule, String cites, String assumed, String states) {
   /** Creates a view that needs no separate rule text. */
-  public ReasonView(String says, String remedy, String rule, String cites, String assumed) {
-    this(says, remedy, rule, cites, assumed, "");
+  public ReasonView(String message, String remedy, String rule, String cites, String assumed) {
+    this(message, remedy, rule, cites, assumed, "");
   }
 
   /** Returns a copy with other advice on what to do. */
   public ReasonView withRemedy(String other) {
-    return new ReasonView(says, other, rule, cites, assumed, states);
+    return new ReasonView(message, other, rule, cites, assumed, states);
   }
 
   public static ReasonView of(Reason reason) {
     return new ReasonView(
-        reason.says(),
+        reason.message(),
         remedy(reason),
         reason.rule().map(r -> r.id().value()).orElse(""),
-        reason.rule().map(r -> r.cites().words()).orElse(""),
+        reason.rule().map(r -> r.cites().displayText()).orElse(""),
         reason.rule().flatMap(Rule::assumed).orElse(""),
         reason
             .rule()
-            .map(Rule::says)
-            .filter(s -> reason.field().isPresent() && !reason.says().contains(s))
+            .map(Rule::text)
+            .filter(s -> reason.field().isPresent() && !reason.message().contains(s))
             .orElse(""));
   }
 
@@ -47,9 +47,9 @@ public record ReasonView(
         .filter(rule -> rule.level() == Enforcement.REFUSE_UNLESS_REASON && ownRemedy.isEmpty())
         .flatMap(Rule::setAside)
         .map(
-            who ->
+            authority ->
                 "Only the "
-                    + who.words()
+                    + authority.displayText()
                     + " can authorise a departure from this rule, and must give a reason.")
         .orElse(ownRemedy);
   }
@@ -57,7 +57,7 @@ public record ReasonView(
   /** Creates a view of a rule's text and citation. */
   public static ReasonView of(Rule rule) {
     return new ReasonView(
-        rule.says(), "", rule.id().value(), rule.cites().words(), rule.assumed().orElse(""));
+        rule.text(), "", rule.id().value(), rule.cites().displayText(), rule.assumed().orElse(""));
   }
 
   public static List<ReasonView> of(List<Reason> reasons) {

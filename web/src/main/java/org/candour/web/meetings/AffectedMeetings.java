@@ -27,7 +27,7 @@ public final class AffectedMeetings {
         .map(
             meetingRow ->
                 Link.to(
-                    meetingRow.bodyName() + ", " + meetingRow.startsAt().words(),
+                    meetingRow.bodyName() + ", " + meetingRow.startsAt().displayText(),
                     MeetingPage.address(caller, meetingRow.body(), meetingRow.meeting())))
         .toList();
   }

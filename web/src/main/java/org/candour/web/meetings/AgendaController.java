@@ -67,7 +67,7 @@ public class AgendaController extends AbstractController {
       return show(200, view, formData, List.of());
     }
     return OutcomePage.of(
-        addItem(caller.who(), agendaForm, CommandOptionFields.options(formData)),
+        addItem(caller.user(), agendaForm, CommandOptionFields.options(formData)),
         meetingView -> {
           if (agendaForm.isNewMeeting()) {
             MeetingDetailsFields.saveForNewMeeting(casework, meetingView, formData);
@@ -98,21 +98,21 @@ public class AgendaController extends AbstractController {
     return show(status, openCase(), formData, reasons.stream().map(AgendaForm::errors).toList());
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
     return pages.show(
         status,
         "meetings/agenda.vm",
-        CaseHeader.subpage(view, "Book the meeting").failing(!wrong.isEmpty()),
-        requireForm(view, formData).page(wrong));
+        CaseHeader.subpage(view, "Book the meeting").failing(!errors.isEmpty()),
+        requireForm(view, formData).page(errors));
   }
 
   private AgendaForm requireForm(CaseView view, FormData formData) {
     return AgendaForm.of(
-            view, view.caller(), review, step, listService.meetings(view.caller().who()), formData)
+            view, view.caller(), review, step, listService.meetings(view.caller().user()), formData)
         .map(
             form ->
                 form.withDateNotes(
-                    days -> meetingService.dateWarnings(view.caller().who(), form.item(), days)))
+                    days -> meetingService.dateWarnings(view.caller().user(), form.item(), days)))
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -112,7 +112,7 @@ record AgendaForm(
     return notes.getOrDefault(when.day(), List.of());
   }
 
-  AgendaPage page(List<FieldError> wrong) {
+  AgendaPage page(List<FieldError> errors) {
     String address = CaseHeader.url(caller, view.reference());
     return new AgendaPage(
         view.reference(),
@@ -128,13 +128,13 @@ record AgendaForm(
                 m ->
                     new AgendaPage.Meeting(
                         m.meeting(),
-                        m.startsAt().words(),
+                        m.startsAt().displayText(),
                         formData.is("meeting", m.meeting()),
                         notes(m.startsAt())))
             .toList(),
         isNewMeeting(),
         Parts.of(STARTS, formData),
-        FieldError.messageFor(STARTS, wrong),
+        FieldError.messageFor(STARTS, errors),
         proposed(),
         ChallengeView.of(
             Challenge.unanswered(view.history()),
@@ -142,10 +142,11 @@ record AgendaForm(
             view.reference(),
             ChallengeView.mayAnswer(view)),
         formData.is("mode", "remote"),
-        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, MeetingDetails.NONE), wrong),
-        FieldError.messageFor("meeting", wrong),
-        CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
-        ErrorSummary.of(wrong));
+        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, MeetingDetails.NONE), errors),
+        FieldError.messageFor("meeting", errors),
+        CommandOptionFields.of(
+            formData, errors.stream().anyMatch(FieldError::overridable), "", errors),
+        ErrorSummary.of(errors));
   }
 
   /**
@@ -163,27 +164,27 @@ record AgendaForm(
           !soonest.target()
               && limit.calculation().isPresent()
               && StepDeadline.SOONEST.compare(soonest, limit) < 0;
-      return cutShort ? "Not before " + limit.opens().orElseThrow().words() : limit.says();
+      return cutShort ? "Not before " + limit.opens().orElseThrow().displayText() : limit.message();
     }
-    return limit.calculation().filter(due -> limit.says().startsWith(due.date())).isPresent()
+    return limit.calculation().filter(due -> limit.message().startsWith(due.date())).isPresent()
         ? (StepDeadline.SOONEST.compare(soonest, limit) < 0
                 ? "Later deadline: "
                 : "Decision due by ")
-            + limit.says()
-        : limit.says();
+            + limit.message()
+        : limit.message();
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
-    wrong.addAll(ScheduleMeetingForm.validateMode(formData));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.validate(formData));
+    errors.addAll(ScheduleMeetingForm.validateMode(formData));
     if (!isNewMeeting() && meetings.stream().noneMatch(m -> formData.is("meeting", m.meeting()))) {
-      wrong.add(FieldError.input("meeting", "Select a meeting"));
+      errors.add(FieldError.input("meeting", "Select a meeting"));
     }
     if (isNewMeeting()) {
-      wrong.addAll(ScheduleMeetingForm.validateStart(formData));
-      wrong.addAll(MeetingDetailsFields.validate(formData));
+      errors.addAll(ScheduleMeetingForm.validateStart(formData));
+      errors.addAll(MeetingDetailsFields.validate(formData));
     }
-    return wrong;
+    return errors;
   }
 
   static FieldError errors(Reason reason) {

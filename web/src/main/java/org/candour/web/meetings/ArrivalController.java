@@ -40,7 +40,7 @@ public class ArrivalController extends AbstractController {
   String meeting = "";
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @GET
   public Response check() {
@@ -50,14 +50,14 @@ public class ArrivalController extends AbstractController {
   @POST
   public Response withdraw(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
-    List<FieldError> wrong = CommandOptionFields.validate(formData);
-    if (!wrong.isEmpty()) {
-      return show(422, open(), wrong);
+    List<FieldError> errors = CommandOptionFields.validate(formData);
+    if (!errors.isEmpty()) {
+      return show(422, open(), errors);
     }
     if (!CommandOptionFields.hasVersionTag(formData)) {
       return show(428, open(), List.of(CommandOptionFields.missingVersionError()));
     }
-    MeetingCommand command = new AttendanceCommand.CorrectAttendance(place);
+    MeetingCommand command = new AttendanceCommand.CorrectAttendance(sequence);
     return OutcomePage.of(
         meetingService.execute(
             user(), body, meeting, command, CommandOptionFields.options(formData)),
@@ -68,25 +68,25 @@ public class ArrivalController extends AbstractController {
             show(status, open(), reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
 
-  private Response show(int status, MeetingView view, List<FieldError> wrong) {
+  private Response show(int status, MeetingView view, List<FieldError> errors) {
     Caller caller = view.caller();
     String address = MeetingPage.address(caller, body, meeting);
     MeetingArrivals arrivals = new MeetingArrivals(view, address);
-    MeetingArrivals.Row arrival = arrivals.find(place).orElseThrow(NotFoundException::new);
+    MeetingArrivals.Row arrival = arrivals.find(sequence).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "meetings/withdraw.vm",
-        MeetingPage.subpage(caller, view, "Withdraw an arrival").failing(!wrong.isEmpty()),
+        MeetingPage.subpage(caller, view, "Withdraw an arrival").failing(!errors.isEmpty()),
         new ArrivalPage(
-            view.status().bodyName() + ", " + view.status().startsAt().words(),
+            view.status().bodyName() + ", " + view.status().startsAt().displayText(),
             arrival.name(),
-            arrival.says(),
+            arrival.message(),
             arrivals.decidedCases(),
             arrival.href(),
             address,
             view.tag(),
             UUID.randomUUID().toString(),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 
   private MeetingView open() {

@@ -11,7 +11,7 @@ import org.candour.web.common.form.ErrorSummary;
 public record ArrivalPage(
     String meeting,
     String name,
-    String says,
+    String message,
     List<String> decided,
     String action,
     String back,

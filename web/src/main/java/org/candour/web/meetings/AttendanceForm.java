@@ -123,7 +123,7 @@ record AttendanceForm(MeetingView view, FormData formData) {
    * Returns the command options. Attendance entered afterwards is reported as of the start of the
    * meeting.
    */
-  CommandOptions terms() {
+  CommandOptions options() {
     return formData.is("basis", "report")
         ? new CommandOptions(
             EntryBasis.REPORT,

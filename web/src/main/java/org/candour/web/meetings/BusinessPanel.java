@@ -67,7 +67,7 @@ public record BusinessPanel(
             item.item().papers().stream()
                 .filter(entry -> !RetentionStatus.personal(entry).isEmpty())
                 .filter(
-                    entry -> entry.what().attachedFile().flatMap(AttachedFile::replaces).isEmpty())
+                    entry -> entry.event().attachedFile().flatMap(AttachedFile::replaces).isEmpty())
                 .count();
     String labels =
         Stream.of(

@@ -37,6 +37,7 @@ public class CaseMeetingsController extends AbstractController {
         CaseMeetingsPage.of(
             view,
             link ->
-                packs.status(caller.who(), new PackTarget.OfMeeting(link.body(), link.meeting()))));
+                packs.status(
+                    caller.user(), new PackTarget.OfMeeting(link.body(), link.meeting()))));
   }
 }

@@ -37,7 +37,7 @@ public record CaseMeetingsPage(
     String href = MeetingPage.address(view.caller(), link.body(), link.meeting());
     return new Meeting(
         link.bodyName(),
-        link.startsAt().words(link.closed()),
+        link.startsAt().displayText(link.closed()),
         href,
         isOver(view, link),
         PapersPanel.of(pack, view.caller(), href));

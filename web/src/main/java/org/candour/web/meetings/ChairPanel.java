@@ -13,28 +13,29 @@ import org.candour.web.common.form.FormData;
  * Shows who chairs a meeting and who may take the chair.
  *
  * @param current the name of the current chair; empty if there is none
- * @param says the framework's rule on chairing, for each item where it differs
+ * @param sentences the framework's rule on chairing, for each item where it differs
  */
-public record ChairPanel(String current, List<String> says, List<Choice> people, String error) {
+public record ChairPanel(
+    String current, List<String> sentences, List<Choice> people, String error) {
   /** The field that selects the chair. */
   static final String FIELD = "chair";
 
   /** An attendee and the items that they may chair. */
   public record Choice(String id, String name, String hint, boolean picked) {}
 
-  static ChairPanel of(MeetingView view, FormData formData, List<FieldError> wrong) {
+  static ChairPanel of(MeetingView view, FormData formData, List<FieldError> errors) {
     return new ChairPanel(
         view.status().chair().map(person -> name(view, person)).orElse(""),
-        says(view),
+        sentences(view),
         view.status().present().stream()
             .map(Attendee::person)
             .distinct()
             .map(person -> choice(view, person, formData))
             .toList(),
-        FieldError.messageFor(FIELD, wrong));
+        FieldError.messageFor(FIELD, errors));
   }
 
-  private static List<String> says(MeetingView view) {
+  private static List<String> sentences(MeetingView view) {
     List<String> distinct =
         view.status().items().stream().map(ItemStanding::chair).distinct().toList();
     return distinct.size() < 2

@@ -14,22 +14,22 @@ import org.candour.web.common.Urls;
 /** The arrivals recorded at a meeting, excluding withdrawn ones. */
 record MeetingArrivals(MeetingView view, String address) {
 
-  public record Row(long place, String name, String says, String href) {}
+  public record Row(long sequence, String name, String message, String href) {}
 
   List<Row> list() {
     Set<Long> withdrawn =
         view.history().stream()
-            .filter(e -> e.effective() && e.what() instanceof Corrected)
-            .map(e -> ((Corrected) e.what()).place())
+            .filter(e -> e.effective() && e.event() instanceof Corrected)
+            .map(e -> ((Corrected) e.event()).place())
             .collect(Collectors.toSet());
     return view.history().stream()
-        .filter(e -> e.what() instanceof Arrived a && at(a) && !withdrawn.contains(e.place()))
-        .map(e -> row(e, (Arrived) e.what()))
+        .filter(e -> e.event() instanceof Arrived a && at(a) && !withdrawn.contains(e.sequence()))
+        .map(e -> row(e, (Arrived) e.event()))
         .toList();
   }
 
-  Optional<Row> find(long place) {
-    return list().stream().filter(r -> r.place() == place).findFirst();
+  Optional<Row> find(long sequence) {
+    return list().stream().filter(r -> r.sequence() == sequence).findFirst();
   }
 
   private boolean at(Arrived arrived) {
@@ -39,10 +39,12 @@ record MeetingArrivals(MeetingView view, String address) {
   private Row row(JournalEntry entry, Arrived arrived) {
     String id = arrived.person().value();
     return new Row(
-        entry.place(),
+        entry.sequence(),
         view.names().getOrDefault(id, id),
-        MeetingPageFactory.label(arrived.as()) + ", arrived " + entry.metadata().happened().words(),
-        address + Urls.of("arrivals", Long.toString(entry.place()), "withdraw"));
+        MeetingPageFactory.label(arrived.as())
+            + ", arrived "
+            + entry.metadata().happened().displayText(),
+        address + Urls.of("arrivals", Long.toString(entry.sequence()), "withdraw"));
   }
 
   /** Returns the cases with a decision that depends on the attendance. */

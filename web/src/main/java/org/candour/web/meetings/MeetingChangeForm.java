@@ -54,13 +54,13 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData formData) {
     }
   }
 
-  MeetingChangePage page(List<FieldError> wrong, Casework casework) {
+  MeetingChangePage page(List<FieldError> errors, Casework casework) {
     String meeting =
         MeetingPage.address(view.caller(), view.status().body(), view.status().meeting());
     return new MeetingChangePage(
         kind == Kind.MOVE,
         kind.title,
-        view.status().bodyName() + ", " + view.status().startsAt().words(),
+        view.status().bodyName() + ", " + view.status().startsAt().displayText(),
         meeting + "/" + kind.path,
         meeting,
         view.status().items().stream()
@@ -69,12 +69,13 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData formData) {
             .map(label -> label.title() + ": " + label.stepName())
             .toList(),
         Parts.of(STARTS, formData),
-        FieldError.messageFor(STARTS, wrong),
+        FieldError.messageFor(STARTS, errors),
         MeetingDateWarnings.of(day(), kind == Kind.MOVE ? notes(casework) : List.of()),
         formData.text(REASON),
-        FieldError.messageFor(REASON, wrong),
-        CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
-        ErrorSummary.of(wrong));
+        FieldError.messageFor(REASON, errors),
+        CommandOptionFields.of(
+            formData, errors.stream().anyMatch(FieldError::overridable), "", errors),
+        ErrorSummary.of(errors));
   }
 
   private Optional<EventTime> day() {
@@ -88,7 +89,7 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData formData) {
                 casework
                     .meetings()
                     .dateWarnings(
-                        view.caller().who(),
+                        view.caller().user(),
                         view.status().body(),
                         view.status().meeting(),
                         when.day()))
@@ -101,16 +102,16 @@ record MeetingChangeForm(Kind kind, MeetingView view, FormData formData) {
   }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.validate(formData));
     if (kind == Kind.CALL_OFF) {
-      wrong.addAll(CommandOptionFields.checkLength(REASON, formData));
+      errors.addAll(CommandOptionFields.checkLength(REASON, formData));
       if (formData.text(REASON).isEmpty()) {
-        wrong.add(FieldError.input(REASON, "Enter a reason for cancelling the meeting"));
+        errors.add(FieldError.input(REASON, "Enter a reason for cancelling the meeting"));
       }
-      return wrong;
+      return errors;
     }
-    wrong.addAll(ScheduleMeetingForm.validateStart(formData));
-    return wrong;
+    errors.addAll(ScheduleMeetingForm.validateStart(formData));
+    return errors;
   }
 
   MeetingCommand command() {

@@ -101,19 +101,19 @@ public class MeetingController extends AbstractController {
     Caller caller = view.caller();
     FormData formData = new FormData(form);
     AttendanceForm attendance = new AttendanceForm(view, formData);
-    CommandOptions options = attendance.terms();
-    List<FieldError> wrong = new ArrayList<>(attendance.validate());
-    if (!wrong.isEmpty()) {
-      return showErrors(422, formData, wrong);
+    CommandOptions options = attendance.options();
+    List<FieldError> errors = new ArrayList<>(attendance.validate());
+    if (!errors.isEmpty()) {
+      return showErrors(422, formData, errors);
     }
     for (AttendanceForm.Change change : attendance.changes()) {
       OutcomePage.refusalReasons(
-              meetingService.execute(caller.who(), body, meeting, change.command(), options))
-          .forEach(r -> wrong.add(FieldError.of(r, change.control())));
+              meetingService.execute(caller.user(), body, meeting, change.command(), options))
+          .forEach(r -> errors.add(FieldError.of(r, change.control())));
     }
-    return wrong.isEmpty()
+    return errors.isEmpty()
         ? PageResponses.redirectTo(url(caller), FlashMessage.ATTENDANCE)
-        : showErrors(422, formData, wrong);
+        : showErrors(422, formData, errors);
   }
 
   /** Records that an attendee takes the chair. */
@@ -128,7 +128,7 @@ public class MeetingController extends AbstractController {
     }
     MeetingView view = open();
     MeetingCommand command = new AttendanceCommand.TakeChair(person.get());
-    CommandOptions options = new AttendanceForm(view, formData).terms();
+    CommandOptions options = new AttendanceForm(view, formData).options();
     return record(formData, command, options, FlashMessage.CHAIR, ChairPanel.FIELD);
   }
 
@@ -154,15 +154,15 @@ public class MeetingController extends AbstractController {
   @Path("coming")
   public Response coming(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
-    List<FieldError> wrong = RsvpPanel.validate(formData);
-    return wrong.isEmpty()
+    List<FieldError> errors = RsvpPanel.validate(formData);
+    return errors.isEmpty()
         ? record(
             formData,
             RsvpPanel.replyCommand(formData),
             CommandOptions.now(),
             FlashMessage.INVITATION_ANSWERED,
             RsvpPanel.COMES)
-        : showErrors(422, formData, wrong);
+        : showErrors(422, formData, errors);
   }
 
   /** Sets the venue, length and joining link. */
@@ -170,9 +170,9 @@ public class MeetingController extends AbstractController {
   @Path("link")
   public Response link(MultivaluedMap<String, String> form) {
     FormData formData = new FormData(form);
-    List<FieldError> wrong = MeetingDetailsFields.validate(formData);
-    if (!wrong.isEmpty()) {
-      return showErrors(422, formData, wrong);
+    List<FieldError> errors = MeetingDetailsFields.validate(formData);
+    if (!errors.isEmpty()) {
+      return showErrors(422, formData, errors);
     }
     MeetingCommand command =
         MeetingDetailsFields.command(MeetingDetailsFields.read(formData, open().details()));
@@ -239,9 +239,9 @@ public class MeetingController extends AbstractController {
     MeetingChangeForm.Kind kind = MeetingChangeForm.Kind.of(change);
     FormData formData = new FormData(form);
     MeetingChangeForm meetingChangeForm = new MeetingChangeForm(kind, open(), formData);
-    List<FieldError> wrong = meetingChangeForm.validate();
-    if (!wrong.isEmpty() || meetingChangeForm.needsConfirmation(casework)) {
-      return showChangeForm(wrong.isEmpty() ? 200 : 422, kind, formData, wrong);
+    List<FieldError> errors = meetingChangeForm.validate();
+    if (!errors.isEmpty() || meetingChangeForm.needsConfirmation(casework)) {
+      return showChangeForm(errors.isEmpty() ? 200 : 422, kind, formData, errors);
     }
     return OutcomePage.of(
         meetingService.execute(
@@ -262,30 +262,33 @@ public class MeetingController extends AbstractController {
   }
 
   private Response showChangeForm(
-      int status, MeetingChangeForm.Kind kind, FormData formData, List<FieldError> wrong) {
+      int status, MeetingChangeForm.Kind kind, FormData formData, List<FieldError> errors) {
     MeetingView view = open();
     return pages.show(
         status,
         "meetings/change.vm",
-        MeetingPage.subpage(view.caller(), view, kind.title()).failing(!wrong.isEmpty()),
-        new MeetingChangeForm(kind, view, formData).page(wrong, casework));
+        MeetingPage.subpage(view.caller(), view, kind.title()).failing(!errors.isEmpty()),
+        new MeetingChangeForm(kind, view, formData).page(errors, casework));
   }
 
-  private Response showErrors(int status, FormData formData, List<FieldError> wrong) {
+  private Response showErrors(int status, FormData formData, List<FieldError> errors) {
     MeetingView view = open();
     Caller caller = view.caller();
     return pages.show(
         status,
         "meetings/meeting.vm",
         MeetingPage.layout(caller, view).failing(true),
-        page(view, formData, wrong));
+        page(view, formData, errors));
   }
 
-  private MeetingPage page(MeetingView view, FormData formData, List<FieldError> wrong) {
-    PackStatus pack = packs.status(view.caller().who(), new PackTarget.OfMeeting(body, meeting));
+  private MeetingPage page(MeetingView view, FormData formData, List<FieldError> errors) {
+    PackStatus pack = packs.status(view.caller().user(), new PackTarget.OfMeeting(body, meeting));
     return new MeetingPageFactory(
-            view, businessService.view(view.caller().who(), body, meeting), view.caller(), formData)
-        .page(wrong, clock.instant(), pack, emailWarning(view));
+            view,
+            businessService.view(view.caller().user(), body, meeting),
+            view.caller(),
+            formData)
+        .page(errors, clock.instant(), pack, emailWarning(view));
   }
 
   private String emailWarning(MeetingView view) {
@@ -296,7 +299,7 @@ public class MeetingController extends AbstractController {
       return "Email is not set up here. Tell members yourself about this meeting and any changes.";
     }
     List<String> names =
-        mailService.view(view.caller().who()).stream()
+        mailService.view(view.caller().user()).stream()
             .flatMap(mail -> mail.unreached().stream())
             .filter(
                 person ->

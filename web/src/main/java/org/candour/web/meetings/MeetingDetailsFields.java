@@ -24,18 +24,18 @@ public record MeetingDetailsFields(
   private static final String MINUTES = "minutes";
   private static final List<Integer> LENGTHS = List.of(30, 45, 60, 90, 120, 150, 180, 240, 420);
 
-  static MeetingDetailsFields of(MeetingDetails details, List<FieldError> wrong) {
+  static MeetingDetailsFields of(MeetingDetails details, List<FieldError> errors) {
     int chosen = details.minutes().orElse(MeetingDetails.DEFAULT_MINUTES);
     return new MeetingDetailsFields(
         details.place(),
-        FieldError.messageFor(PLACE, wrong),
+        FieldError.messageFor(PLACE, errors),
         Stream.concat(LENGTHS.stream(), Stream.of(chosen))
             .distinct()
             .sorted()
             .map(minutes -> new Pick(minutes.toString(), length(minutes), minutes == chosen))
             .toList(),
         details.link(),
-        FieldError.messageFor(LINK, wrong));
+        FieldError.messageFor(LINK, errors));
   }
 
   /** Returns the submitted details. A field that the form did not have keeps its current value. */
@@ -50,14 +50,14 @@ public record MeetingDetailsFields(
   }
 
   static List<FieldError> validate(FormData form) {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (form.text(PLACE).length() > FieldKind.LONGEST_TEXT) {
-      wrong.add(FieldError.input(PLACE, "The venue must be 200 characters or fewer"));
+      errors.add(FieldError.input(PLACE, "The venue must be 200 characters or fewer"));
     }
     if (!form.text(LINK).isEmpty() && !JoiningLink.isValid(form.text(LINK))) {
-      wrong.add(FieldError.input(LINK, JoiningLink.ASKS));
+      errors.add(FieldError.input(LINK, JoiningLink.ASKS));
     }
-    return wrong;
+    return errors;
   }
 
   static MeetingCommand command(MeetingDetails details) {
@@ -79,7 +79,7 @@ public record MeetingDetailsFields(
       casework
           .meetings()
           .execute(
-              meeting.caller().who(),
+              meeting.caller().user(),
               meeting.status().body(),
               meeting.status().meeting(),
               command(details),

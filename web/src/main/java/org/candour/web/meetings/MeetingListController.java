@@ -44,10 +44,10 @@ public class MeetingListController extends AbstractController {
         "meetings/meetings.vm",
         Page.of(caller, MenuSection.MEETINGS, "Meetings"),
         MeetingListPage.of(
-            listService.meetings(caller.who()),
+            listService.meetings(caller.user()),
             caller,
             clock.instant(),
-            !meetingService.bookableBodies(caller.who()).isEmpty()));
+            !meetingService.bookableBodies(caller.user()).isEmpty()));
   }
 
   @GET
@@ -71,11 +71,11 @@ public class MeetingListController extends AbstractController {
     }
     return OutcomePage.of(
         meetingService.call(
-            caller.who(),
+            caller.user(),
             scheduleMeetingForm.body(),
             scheduleMeetingForm.startsAt(),
             scheduleMeetingForm.mode(),
-            scheduleMeetingForm.terms()),
+            scheduleMeetingForm.options()),
         meeting -> {
           String id = meeting.status().meeting();
           MeetingDetailsFields.saveForNewMeeting(casework, meeting, formData);
@@ -90,15 +90,15 @@ public class MeetingListController extends AbstractController {
                 reasons.stream().map(ScheduleMeetingForm::errors).toList()));
   }
 
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
-    String list = Urls.of("p", caller.who().partnership().value(), "meetings");
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
+    String list = Urls.of("p", caller.user().partnership().value(), "meetings");
     ScheduleMeetingForm form = new ScheduleMeetingForm(formData, caller);
     return pages.show(
         status,
         "meetings/call.vm",
         Page.of(caller, MenuSection.MEETINGS, "Book a meeting")
             .withBreadcrumbs(Link.to("Meetings", list))
-            .failing(!wrong.isEmpty()),
-        form.page(wrong, form.proposed(casework), meetingService.bookableBodies(caller.who())));
+            .failing(!errors.isEmpty()),
+        form.page(errors, form.proposed(casework), meetingService.bookableBodies(caller.user())));
   }
 }

@@ -21,7 +21,7 @@ public record MeetingListPage(
   public record Row(String body, String when, String href, String items) {}
 
   static MeetingListPage of(List<MeetingRow> all, Caller caller, Instant now, boolean canBook) {
-    String base = Urls.of("p", caller.who().partnership().value(), "meetings");
+    String base = Urls.of("p", caller.user().partnership().value(), "meetings");
     Comparator<MeetingRow> soonest = Comparator.comparing(m -> m.startsAt().start());
     return new MeetingListPage(
         canBook ? base + "/call" : "",
@@ -35,7 +35,7 @@ public record MeetingListPage(
             .map(constitution -> constitution.body())
             .map(body -> Link.to(body.name(), BodyPage.url(caller, body.id())))
             .toList(),
-        Urls.of("p", caller.who().partnership().value(), "duties"));
+        Urls.of("p", caller.user().partnership().value(), "duties"));
   }
 
   /** Whether the meeting's day is over. */
@@ -46,7 +46,7 @@ public record MeetingListPage(
   private static Row row(MeetingRow m, String base) {
     return new Row(
         m.bodyName(),
-        m.startsAt().words(m.closed()),
+        m.startsAt().displayText(m.closed()),
         base + Urls.of(m.body(), m.meeting()),
         m.items() == 0 ? "" : m.items() == 1 ? "1 item" : m.items() + " items");
   }

@@ -88,14 +88,14 @@ public record MeetingPage(
 
   /** Returns the URL of a meeting. */
   public static String address(Caller caller, String body, String meeting) {
-    return Urls.of("p", caller.who().partnership().value(), "meetings", body, meeting);
+    return Urls.of("p", caller.user().partnership().value(), "meetings", body, meeting);
   }
 
   static Page layout(Caller caller, MeetingView view) {
     return Page.of(
             caller,
             MenuSection.MEETINGS,
-            view.status().bodyName() + ", " + view.status().startsAt().words())
+            view.status().bodyName() + ", " + view.status().startsAt().displayText())
         .withBreadcrumbs(list(caller));
   }
 
@@ -111,6 +111,6 @@ public record MeetingPage(
   }
 
   private static Link list(Caller caller) {
-    return Link.to("Meetings", Urls.of("p", caller.who().partnership().value(), "meetings"));
+    return Link.to("Meetings", Urls.of("p", caller.user().partnership().value(), "meetings"));
   }
 }

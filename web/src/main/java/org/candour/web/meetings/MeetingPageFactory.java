@@ -39,13 +39,13 @@ record MeetingPageFactory(
    *
    * @param emailWarning who is not emailed about this meeting; empty if everyone is
    */
-  MeetingPage page(List<FieldError> wrong, Instant now, PackStatus pack, String emailWarning) {
+  MeetingPage page(List<FieldError> errors, Instant now, PackStatus pack, String emailWarning) {
     MeetingStatus status = view.status();
     String address = MeetingPage.address(caller, status.body(), status.meeting());
     List<MeetingPage.Person> others = people(false);
     return new MeetingPage(
         status.bodyName(),
-        status.startsAt().words(),
+        status.startsAt().displayText(),
         view.closed().orElse(""),
         status.mode() == MeetingMode.REMOTE
             ? "Online only"
@@ -67,10 +67,10 @@ record MeetingPageFactory(
                 : PackStatus.NONE,
             caller,
             address),
-        DeclarationLinks.forCases(caller, view.undeclaredCases(caller.who().person()), address),
+        DeclarationLinks.forCases(caller, view.undeclaredCases(caller.user().person()), address),
         undeclared(address),
         emailWarning,
-        RsvpPanel.of(view, formData, wrong, now),
+        RsvpPanel.of(view, formData, errors, now),
         status.items().stream()
             .map(i -> AgendaItemPanel.of(i, view, caller, address, now))
             .toList(),
@@ -82,8 +82,8 @@ record MeetingPageFactory(
         (int) others.stream().filter(person -> !person.where().equals(AttendanceForm.AWAY)).count(),
         status.left().stream().map(a -> name(a.person())).distinct().toList(),
         new MeetingArrivals(view, address).list(),
-        ChairPanel.of(view, formData, wrong),
-        ErrorSummary.of(wrong));
+        ChairPanel.of(view, formData, errors),
+        ErrorSummary.of(errors));
   }
 
   private List<MeetingPage.Undeclared> undeclared(String address) {
@@ -91,7 +91,7 @@ record MeetingPageFactory(
         .flatMap(
             label ->
                 label.undeclared().stream()
-                    .filter(person -> !person.equals(caller.who().person()))
+                    .filter(person -> !person.equals(caller.user().person()))
                     .map(
                         person ->
                             new MeetingPage.Undeclared(
@@ -107,7 +107,7 @@ record MeetingPageFactory(
   /** Returns the reason why the meeting was cancelled, or empty if it was not. */
   private String cancelled() {
     return view.history().stream()
-        .map(JournalEntry::what)
+        .map(JournalEntry::event)
         .filter(MeetingCalledOff.class::isInstance)
         .map(MeetingPageFactory::reason)
         .findFirst()

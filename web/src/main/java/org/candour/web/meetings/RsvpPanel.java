@@ -44,9 +44,9 @@ public record RsvpPanel(
   private static final String DEPUTY = "deputy";
 
   /** An expected attendee and their reply. */
-  public record Row(String name, String seats, String says, String colour) {}
+  public record Row(String name, String seats, String message, String colour) {}
 
-  static RsvpPanel of(MeetingView view, FormData formData, List<FieldError> wrong, Instant now) {
+  static RsvpPanel of(MeetingView view, FormData formData, List<FieldError> errors, Instant now) {
     boolean unit = view.caller().inBusinessUnit();
     boolean over = !now.isBefore(LondonTime.endOf(view.status().startsAt().day()));
     List<Invitee> invitees =
@@ -57,7 +57,7 @@ public record RsvpPanel(
         view.details().link(),
         view.details().place(),
         view.details().minutes().map(MeetingDetailsFields::length).orElse(""),
-        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, view.details()), wrong),
+        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, view.details()), errors),
         view.canManage() && !view.caller().scrutineer() && !view.caller().closed(),
         view.canManage()
             ? view.expected().stream().map(invitee -> row(view, invitee)).toList()
@@ -70,25 +70,28 @@ public record RsvpPanel(
                         invitee.person().value(),
                         name(view, invitee.person()),
                         formData.text(PERSON).isEmpty()
-                            ? invitee.person().equals(view.caller().who().person())
+                            ? invitee.person().equals(view.caller().user().person())
                             : formData.is(PERSON, invitee.person().value())))
             .toList(),
         formData.text(COMES).isEmpty()
             ? view.ownResponse()
-                .flatMap(Invitee::said)
+                .flatMap(Invitee::reply)
                 .map(meetingAnswered -> meetingAnswered.comes() ? "yes" : "no")
                 .orElse("")
             : formData.text(COMES),
-        FieldError.messageFor(COMES, wrong),
+        FieldError.messageFor(COMES, errors),
         invitees.stream()
             .flatMap(invitee -> invitee.deputies().stream())
             .distinct()
-            .map(who -> new Pick(who.value(), name(view, who), formData.is(DEPUTY, who.value())))
+            .map(
+                person ->
+                    new Pick(
+                        person.value(), name(view, person), formData.is(DEPUTY, person.value())))
             .toList());
   }
 
   private static String summary(List<Invitee> invitees) {
-    long noReply = invitees.stream().filter(invitee -> invitee.said().isEmpty()).count();
+    long noReply = invitees.stream().filter(invitee -> invitee.reply().isEmpty()).count();
     long apologies = invitees.stream().filter(Invitee::apologises).count();
     return (invitees.size() - noReply - apologies)
         + " attending, "
@@ -99,12 +102,12 @@ public record RsvpPanel(
   }
 
   private static Row row(MeetingView view, Invitee invitee) {
-    Optional<Boolean> comes = invitee.said().map(answer -> answer.comes());
+    Optional<Boolean> comes = invitee.reply().map(answer -> answer.comes());
     String deputy =
         invitee
-            .said()
+            .reply()
             .flatMap(answer -> answer.deputy())
-            .map(who -> ". Deputy: " + name(view, who))
+            .map(person -> ". Deputy: " + name(view, person))
             .orElse("");
     return new Row(
         name(view, invitee.person()),

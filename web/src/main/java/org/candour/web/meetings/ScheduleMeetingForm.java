@@ -37,36 +37,36 @@ record ScheduleMeetingForm(FormData formData, Caller caller) {
     Optional<EventTime> when = DateInput.read(STARTS, formData).when();
     return MeetingDateWarnings.of(
         when,
-        when.map(w -> casework.meetings().dateWarnings(caller.who(), w.day())).orElse(List.of()));
+        when.map(w -> casework.meetings().dateWarnings(caller.user(), w.day())).orElse(List.of()));
   }
 
   ScheduleMeetingPage page(
-      List<FieldError> wrong, MeetingDateWarnings proposed, Set<String> bookable) {
+      List<FieldError> errors, MeetingDateWarnings proposed, Set<String> bookable) {
     return new ScheduleMeetingPage(
         caller.framework().bodies().values().stream()
             .map(c -> c.body())
             .filter(b -> bookable.contains(b.id()))
             .map(b -> new Pick(b.id(), b.name(), formData.is("body", b.id())))
             .toList(),
-        FieldError.messageFor("body", wrong),
+        FieldError.messageFor("body", errors),
         Parts.of(STARTS, formData),
-        FieldError.messageFor(STARTS, wrong),
+        FieldError.messageFor(STARTS, errors),
         proposed,
         formData.is("mode", "remote"),
-        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, MeetingDetails.NONE), wrong),
+        MeetingDetailsFields.of(MeetingDetailsFields.read(formData, MeetingDetails.NONE), errors),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (caller.framework().body(body()).isEmpty()) {
-      wrong.add(FieldError.input("body", "Select the group that is meeting"));
+      errors.add(FieldError.input("body", "Select the group that is meeting"));
     }
-    wrong.addAll(validateStart(formData));
-    wrong.addAll(validateMode(formData));
-    wrong.addAll(MeetingDetailsFields.validate(formData));
-    return wrong;
+    errors.addAll(validateStart(formData));
+    errors.addAll(validateMode(formData));
+    errors.addAll(MeetingDetailsFields.validate(formData));
+    return errors;
   }
 
   /** Validates the start time. */
@@ -106,7 +106,7 @@ record ScheduleMeetingForm(FormData formData, Caller caller) {
     return formData.is("mode", "remote") ? MeetingMode.REMOTE : MeetingMode.IN_ROOM;
   }
 
-  CommandOptions terms() {
+  CommandOptions options() {
     return new CommandOptions(
         EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), formData.key());
   }

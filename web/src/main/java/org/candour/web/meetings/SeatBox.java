@@ -14,7 +14,7 @@ import org.candour.engine.meetings.MeetingStatus.ItemStanding;
  *
  * @param look the style: here or gone for a requirement, taken or free for a seat
  */
-public record SeatBox(String name, String look, String words) {
+public record SeatBox(String name, String look, String text) {
 
   static List<SeatBox> of(ItemStanding item, MeetingView view) {
     return view.seats().stream().map(s -> seat(s, item)).toList();
@@ -28,11 +28,11 @@ public record SeatBox(String name, String look, String words) {
   }
 
   private static SeatBox need(QuorumRequirement need) {
-    String words =
+    String text =
         need.needed() == 1
             ? need.met() ? "Present" : "Not present"
             : need.here() + " of " + need.needed() + " present";
-    return new SeatBox(need.label(), need.met() ? "here" : "gone", words);
+    return new SeatBox(need.label(), need.met() ? "here" : "gone", text);
   }
 
   private static String empty(Seat seat) {

@@ -57,10 +57,10 @@ public abstract class AbstractAppointmentController extends AbstractController {
     if (formData.is("stage", "find")) {
       return show(200, "form", caller, form, List.of());
     }
-    List<FieldError> wrong = form.errors();
-    FormStage stage = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage stage = FormStage.of(formData, errors);
     if (stage == FormStage.FORM) {
-      return show(wrong.isEmpty() ? 200 : 422, "form", caller, form, wrong);
+      return show(errors.isEmpty() ? 200 : 422, "form", caller, form, errors);
     }
     if (formData.is("stage", "declare") && form.needsDeclarations()) {
       return show(200, "declare", caller, form, List.of());
@@ -77,7 +77,7 @@ public abstract class AbstractAppointmentController extends AbstractController {
   private Response appoint(Caller caller, AppointmentForm form) {
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return OutcomePage.of(
-        peopleService.execute(caller.who(), form.command(handsOver), form.terms()),
+        peopleService.execute(caller.user(), form.command(handsOver), form.options()),
         view -> done(view, form, caller),
         (status, reasons) ->
             show(
@@ -96,21 +96,21 @@ public abstract class AbstractAppointmentController extends AbstractController {
   }
 
   private Response show(
-      int status, String stage, Caller caller, AppointmentForm form, List<FieldError> wrong) {
+      int status, String stage, Caller caller, AppointmentForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "people/"
             + (form.invites() && stage.equals("form") ? "invite" : "appoint-" + stage)
             + ".vm",
         PeopleUrls.subpage(caller, form.invites() ? "Invite a person" : "Appoint a person")
-            .failing(!wrong.isEmpty()),
-        form.page(wrong));
+            .failing(!errors.isEmpty()),
+        form.page(errors));
   }
 
   private AppointmentForm form(Caller caller, FormData formData) {
     PeopleView view =
         peopleService
-            .view(caller.who(), Optional.empty())
+            .view(caller.user(), Optional.empty())
             .filter(PeopleView::manages)
             .orElseThrow(NotFoundException::new);
     return form(view, caller, formData).orElseThrow(NotFoundException::new);

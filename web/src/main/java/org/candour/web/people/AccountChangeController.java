@@ -57,7 +57,7 @@ public class AccountChangeController extends AbstractController {
     boolean handsOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return OutcomePage.of(
         peopleService.execute(
-            caller.who(),
+            caller.user(),
             new InvitationCommand.ChangeAccount(person, form.text(ADDRESS), handsOver),
             CommandOptionFields.options(form)),
         after -> PendingInvitationController.invitationResponse(after, caller, pages, request),
@@ -98,7 +98,7 @@ public class AccountChangeController extends AbstractController {
 
   private PeopleView view(Caller caller) {
     return peopleService
-        .view(caller.who(), Optional.empty())
+        .view(caller.user(), Optional.empty())
         .filter(view -> caller.inBusinessUnit())
         .orElseThrow(NotFoundException::new);
   }

@@ -36,7 +36,7 @@ public record AccountRequestCard(
     AppointmentFormatter formatter = new AppointmentFormatter(view);
     Optional<String> invitedAddress = view.roster().address(request.invited());
     return new AccountRequestCard(
-        request.place(),
+        request.sequence(),
         formatter.name(request.invited()),
         invitedAddress.orElse("Not recorded"),
         roles(request, view),

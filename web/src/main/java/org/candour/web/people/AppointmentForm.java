@@ -134,7 +134,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   /** Returns the declarations required of a holder of the role. */
   private List<Field> requiredDeclarations() {
     Set<String> ids = holding().map(framework()::requiredDeclarations).orElse(Set.of());
-    return framework().appointmentAsks().values().stream()
+    return framework().appointmentQuestions().values().stream()
         .filter(f -> ids.contains(f.id()))
         .toList();
   }
@@ -146,7 +146,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         view.roster()
             .appointments()
             .at(view.now())
-            .postsOf(caller.who().person(), LondonTime.dayOf(view.now()));
+            .postsOf(caller.user().person(), LondonTime.dayOf(view.now()));
     return by.isEmpty() || by.stream().anyMatch(callerPosts::contains)
         ? Optional.empty()
         : Optional.of(Sentence.or(by.stream().map(framework().register()::postName).toList()));
@@ -157,8 +157,8 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
     return !requiredDeclarations().isEmpty() || madeBy().isPresent();
   }
 
-  AppointmentPage page(List<FieldError> wrong) {
-    boolean why = wrong.stream().anyMatch(FieldError::yields);
+  AppointmentPage page(List<FieldError> errors) {
+    boolean why = errors.stream().anyMatch(FieldError::overridable);
     return new AppointmentPage(
         name(),
         person.value(),
@@ -173,16 +173,16 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         fromBothVersions(options -> options.agencies(formData.text(AGENCY))),
         Parts.of(FROM, formData),
         Parts.of(UNTIL, formData),
-        requiredDeclarations().stream().map(f -> question(f, wrong)).toList(),
+        requiredDeclarations().stream().map(f -> question(f, errors)).toList(),
         madeBy().orElse(""),
         lines(),
         formData.carried(),
-        CommandOptionFields.of(formData, why, "", wrong),
-        ErrorSummary.of(wrong));
+        CommandOptionFields.of(formData, why, "", errors),
+        ErrorSummary.of(errors));
   }
 
-  private Question question(Field field, List<FieldError> wrong) {
-    return Question.of(ASK + field.id(), field, Optional.empty(), false, formData, wrong)
+  private Question question(Field field, List<FieldError> errors) {
+    return Question.of(ASK + field.id(), field, Optional.empty(), false, formData, errors)
         .asRequired();
   }
 
@@ -218,19 +218,19 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
 
   /** Validates the role, the agency, the dates and any new person's details. */
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (invites()) {
-      wrong.addAll(newcomer().validate());
+      errors.addAll(newcomer().validate());
     }
     if (selectedRole().isEmpty()) {
-      wrong.add(missingRoleError());
+      errors.add(missingRoleError());
     } else if (agency().isEmpty()) {
-      wrong.add(FieldError.input(AGENCY, "Select their agency or organisation"));
+      errors.add(FieldError.input(AGENCY, "Select their agency or organisation"));
     }
-    validateDate(FROM, "The first day ", wrong);
-    validateDate(UNTIL, "The last day ", wrong);
-    if (FieldError.messageFor(FROM, wrong).isEmpty() && day(FROM).isEmpty()) {
-      wrong.add(FieldError.input(FROM, "Enter the first day"));
+    validateDate(FROM, "The first day ", errors);
+    validateDate(UNTIL, "The last day ", errors);
+    if (FieldError.messageFor(FROM, errors).isEmpty() && day(FROM).isEmpty()) {
+      errors.add(FieldError.input(FROM, "Enter the first day"));
     }
     view.scheduled()
         .filter(this::isOnlyIn)
@@ -238,13 +238,13 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
         .filter(start -> day(FROM).filter(start::isAfter).isPresent())
         .ifPresent(
             start ->
-                wrong.add(
+                errors.add(
                     FieldError.input(
                         FROM,
                         "Enter "
                             + LondonTime.format(start)
                             + " or later. The policy that adds this role or organisation starts then")));
-    return wrong;
+    return errors;
   }
 
   private FieldError missingRoleError() {
@@ -260,24 +260,24 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
 
   /** Validates the declarations. */
   List<FieldError> validateDeclarations() {
-    List<FieldError> wrong = new ArrayList<>(answers().errors());
+    List<FieldError> errors = new ArrayList<>(answers().errors());
     requiredDeclarations().stream()
         .filter(f -> !answers().values().containsKey(f.id()))
-        .filter(f -> FieldError.messageFor(ASK + f.id(), wrong).isEmpty())
-        .forEach(f -> wrong.add(FieldError.input(ASK + f.id(), "Answer “" + f.label() + "”")));
+        .filter(f -> FieldError.messageFor(ASK + f.id(), errors).isEmpty())
+        .forEach(f -> errors.add(FieldError.input(ASK + f.id(), "Answer “" + f.label() + "”")));
     if (madeBy().isPresent()) {
-      validateDate(MADE, "The appointment date ", wrong);
-      if (FieldError.messageFor(MADE, wrong).isEmpty() && day(MADE).isEmpty()) {
-        wrong.add(FieldError.input(MADE, "Enter the date that the appointment was made"));
+      validateDate(MADE, "The appointment date ", errors);
+      if (FieldError.messageFor(MADE, errors).isEmpty() && day(MADE).isEmpty()) {
+        errors.add(FieldError.input(MADE, "Enter the date that the appointment was made"));
       }
     }
-    return wrong;
+    return errors;
   }
 
-  private void validateDate(String name, String called, List<FieldError> wrong) {
+  private void validateDate(String name, String called, List<FieldError> errors) {
     DateInput.read(name, formData)
         .errors()
-        .ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
+        .ifPresent(w -> errors.add(FieldError.input(name, called + w)));
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
@@ -337,7 +337,7 @@ record AppointmentForm(PersonId person, PeopleView view, Caller caller, FormData
   }
 
   /** Returns the command options. An appointment made by another party is recorded as a report. */
-  CommandOptions terms() {
+  CommandOptions options() {
     CommandOptions plain = CommandOptionFields.options(formData);
     return madeBy().isEmpty()
         ? plain

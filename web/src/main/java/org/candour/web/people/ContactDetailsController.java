@@ -42,11 +42,11 @@ public class ContactDetailsController extends AbstractController {
     Caller caller = caller();
     FormData formData = new FormData(sent);
     ContactDetailsForm form = form(caller, formData);
-    List<FieldError> wrong = form.errors();
-    return wrong.isEmpty()
+    List<FieldError> errors = form.errors();
+    return errors.isEmpty()
         ? OutcomePage.of(
             peopleService.execute(
-                caller.who(), form.command(), CommandOptionFields.options(formData)),
+                caller.user(), form.command(), CommandOptionFields.options(formData)),
             view ->
                 PageResponses.redirectTo(
                     PeopleUrls.person(caller, form.person()), FlashMessage.RECORDED),
@@ -56,24 +56,24 @@ public class ContactDetailsController extends AbstractController {
                     caller,
                     form,
                     reasons.stream().map(ContactDetailsForm::errors).toList()))
-        : show(422, caller, form, wrong);
+        : show(422, caller, form, errors);
   }
 
   private Response show(
-      int status, Caller caller, ContactDetailsForm form, List<FieldError> wrong) {
+      int status, Caller caller, ContactDetailsForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "people/reach.vm",
-        PeopleUrls.subpage(caller, "Contact details").failing(!wrong.isEmpty()),
-        form.page(wrong));
+        PeopleUrls.subpage(caller, "Contact details").failing(!errors.isEmpty()),
+        form.page(errors));
   }
 
   private ContactDetailsForm form(Caller caller, FormData formData) {
     PeopleView view =
-        peopleService.view(caller.who(), Optional.empty()).orElseThrow(NotFoundException::new);
+        peopleService.view(caller.user(), Optional.empty()).orElseThrow(NotFoundException::new);
     return new AppointmentFormatter(view)
         .person(formData.text("who"))
-        .filter(person -> view.manages() || person.equals(caller.who().person()))
+        .filter(person -> view.manages() || person.equals(caller.user().person()))
         .map(person -> new ContactDetailsForm(person, view, caller, formData))
         .orElseThrow(NotFoundException::new);
   }

@@ -46,14 +46,14 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
         .filter(coverPeriod -> !coverPeriod.until().isBefore(LondonTime.dayOf(view.now())));
   }
 
-  ContactDetailsPage page(List<FieldError> wrong) {
+  ContactDetailsPage page(List<FieldError> errors) {
     String by =
         isSubmitted()
             ? formData.text(BY)
             : currentCover().map(coverPeriod -> coverPeriod.by().value()).orElse("");
     return new ContactDetailsPage(
         new AppointmentFormatter(view).name(person),
-        person.equals(caller.who().person()),
+        person.equals(caller.user().person()),
         person.value(),
         PeopleUrls.people(caller) + "/reach",
         PeopleUrls.person(caller, person),
@@ -61,7 +61,7 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
         others(by),
         days(FROM, currentCover().map(CoverPeriod::from)),
         days(UNTIL, currentCover().map(CoverPeriod::until)),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private Parts days(String name, Optional<LocalDate> before) {
@@ -98,19 +98,19 @@ record ContactDetailsForm(PersonId person, PeopleView view, Caller caller, FormD
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (!formData.text(BY).isEmpty()) {
-      validateDate(FROM, "The first day ", "Enter the first day of cover", wrong);
-      validateDate(UNTIL, "The last day ", "Enter the last day of cover", wrong);
+      validateDate(FROM, "The first day ", "Enter the first day of cover", errors);
+      validateDate(UNTIL, "The last day ", "Enter the last day of cover", errors);
     }
-    return wrong;
+    return errors;
   }
 
-  private void validateDate(String name, String called, String missing, List<FieldError> wrong) {
+  private void validateDate(String name, String called, String missing, List<FieldError> errors) {
     DateInput day = DateInput.read(name, formData);
-    day.errors().ifPresent(w -> wrong.add(FieldError.input(name, called + w)));
+    day.errors().ifPresent(w -> errors.add(FieldError.input(name, called + w)));
     if (day.when().isEmpty() && day.errors().isEmpty()) {
-      wrong.add(FieldError.input(name, missing));
+      errors.add(FieldError.input(name, missing));
     }
   }
 

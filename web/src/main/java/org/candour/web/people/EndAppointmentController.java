@@ -53,16 +53,16 @@ public class EndAppointmentController extends AbstractController {
     Caller caller = caller();
     FormData formData = new FormData(sent);
     EndAppointmentForm form = form(caller, formData);
-    List<FieldError> wrong = form.errors();
-    FormStage stage = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage stage = FormStage.of(formData, errors);
     if (stage != FormStage.SEND) {
-      return show(wrong.isEmpty() ? 200 : 422, stage, caller, form, wrong);
+      return show(errors.isEmpty() ? 200 : 422, stage, caller, form, errors);
     }
     return OutcomePage.of(
-        peopleService.execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        peopleService.execute(caller.user(), form.command(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
-                form.status().appointment().person().equals(caller.who().person())
+                form.status().appointment().person().equals(caller.user().person())
                     ? "/"
                     : PeopleUrls.person(caller, form.status().appointment().person())
                         + "&ended="
@@ -74,26 +74,30 @@ public class EndAppointmentController extends AbstractController {
   }
 
   private Response show(
-      int status, FormStage stage, Caller caller, EndAppointmentForm form, List<FieldError> wrong) {
+      int status,
+      FormStage stage,
+      Caller caller,
+      EndAppointmentForm form,
+      List<FieldError> errors) {
     return pages.show(
         status,
         "people/end-" + stage.template() + ".vm",
-        PeopleUrls.subpage(caller, "End an appointment").failing(!wrong.isEmpty()),
+        PeopleUrls.subpage(caller, "End an appointment").failing(!errors.isEmpty()),
         form.page(
             stage == FormStage.CHECK ? uncoveredWork(caller, form) : UncoveredWorkSection.none(),
-            wrong));
+            errors));
   }
 
   private UncoveredWorkSection uncoveredWork(Caller caller, EndAppointmentForm form) {
     return UncoveredWorkSection.of(
-        listService.leftVacantBy(caller.who(), form.status().appointment(), form.firstVacantDay()),
+        listService.leftVacantBy(caller.user(), form.status().appointment(), form.firstVacantDay()),
         caller);
   }
 
   private EndAppointmentForm form(Caller caller, FormData formData) {
     PeopleView view =
         peopleService
-            .view(caller.who(), Optional.empty())
+            .view(caller.user(), Optional.empty())
             .filter(PeopleView::manages)
             .orElseThrow(NotFoundException::new);
     return view.roster()

@@ -59,7 +59,7 @@ record EndAppointmentForm(
     return last.filter(day -> !day.isBefore(today)).map(day -> day.plusDays(1)).orElse(today);
   }
 
-  EndAppointmentPage page(UncoveredWorkSection left, List<FieldError> wrong) {
+  EndAppointmentPage page(UncoveredWorkSection left, List<FieldError> errors) {
     AppointmentFormatter formatter = new AppointmentFormatter(view);
     return new EndAppointmentPage(
         formatter.name(status.appointment().person()),
@@ -81,7 +81,7 @@ record EndAppointmentForm(
         left,
         formData.carried(),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private List<AnswerLine> lines(AppointmentFormatter formatter) {
@@ -104,24 +104,24 @@ record EndAppointmentForm(
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (!onADay() && !formData.is(WHEN, "now")) {
-      wrong.add(FieldError.input(WHEN, "Select when it ends"));
+      errors.add(FieldError.input(WHEN, "Select when it ends"));
     }
     if (onADay()) {
       DateInput until = DateInput.read(UNTIL, formData);
-      until.errors().ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The last day " + w)));
+      until.errors().ifPresent(w -> errors.add(FieldError.input(UNTIL, "The last day " + w)));
       if (until.when().isEmpty() && until.errors().isEmpty()) {
-        wrong.add(FieldError.input(UNTIL, "Enter the last day"));
+        errors.add(FieldError.input(UNTIL, "Enter the last day"));
       }
     }
     if (because().isEmpty()) {
-      wrong.add(FieldError.input(BECAUSE, "Select why it is ending"));
+      errors.add(FieldError.input(BECAUSE, "Select why it is ending"));
     }
     if (TextInput.length(formData.text(REASON)) > FieldKind.LONGEST_NARRATIVE) {
-      wrong.add(FieldError.input(REASON, "Further details must be 20,000 characters or fewer"));
+      errors.add(FieldError.input(REASON, "Further details must be 20,000 characters or fewer"));
     }
-    return wrong;
+    return errors;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */

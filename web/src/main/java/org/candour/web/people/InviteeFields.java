@@ -27,16 +27,16 @@ record InviteeFields(FormData formData) {
   }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (address().isEmpty()) {
-      wrong.add(FieldError.input(ADDRESS, "Enter their work email address"));
+      errors.add(FieldError.input(ADDRESS, "Enter their work email address"));
     } else if (!WorkEmailAddress.isValid(address())) {
-      wrong.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
+      errors.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
     }
     if (name().isEmpty()) {
-      wrong.add(FieldError.input(NAME, "Enter their name"));
+      errors.add(FieldError.input(NAME, "Enter their name"));
     }
-    return wrong;
+    return errors;
   }
 
   List<AnswerLine> lines() {

@@ -52,7 +52,7 @@ public class PendingInvitationController extends AbstractController {
     FormData formData = new FormData(sent);
     PeopleCommand command = command(formData);
     return OutcomePage.of(
-        peopleService.execute(caller.who(), command, CommandOptionFields.options(formData)),
+        peopleService.execute(caller.user(), command, CommandOptionFields.options(formData)),
         view -> completed(view, message(command), caller, pages, request),
         (status, reasons) ->
             pages.show(
@@ -61,7 +61,7 @@ public class PendingInvitationController extends AbstractController {
                 PeopleUrls.page(caller, "People").failing(true),
                 PeoplePage.of(
                         peopleService
-                            .view(caller.who(), Optional.empty())
+                            .view(caller.user(), Optional.empty())
                             .orElseThrow(NotFoundException::new),
                         UncoveredWorkSection.none(),
                         caller)

@@ -49,7 +49,7 @@ public class PeopleController extends AbstractController {
             view,
             view.manages()
                 ? UncoveredWorkSection.of(
-                    new ListRows.LeftVacant(List.of(), listService.unassignedWork(caller.who())),
+                    new ListRows.LeftVacant(List.of(), listService.unassignedWork(caller.user())),
                     caller)
                 : UncoveredWorkSection.none(),
             caller));
@@ -85,7 +85,7 @@ public class PeopleController extends AbstractController {
             form ->
                 UncoveredWorkSection.of(
                     listService.leftVacantBy(
-                        caller.who(), form.status().appointment(), form.firstVacantDay()),
+                        caller.user(), form.status().appointment(), form.firstVacantDay()),
                     caller))
         .orElseGet(UncoveredWorkSection::none);
   }
@@ -96,14 +96,14 @@ public class PeopleController extends AbstractController {
     Caller caller = caller();
     FormData formData = new FormData(here.getQueryParameters());
     DateInput on = DateInput.read("on", formData);
-    List<FieldError> wrong =
+    List<FieldError> errors =
         on.errors().map(w -> FieldError.input("on", "The day " + w)).stream().toList();
     Optional<LocalDate> day = on.when().map(w -> w.day());
     return pages.show(
-        wrong.isEmpty() ? 200 : 422,
+        errors.isEmpty() ? 200 : 422,
         "people/seats.vm",
-        PeopleUrls.page(caller, "Membership").failing(!wrong.isEmpty()),
-        SeatsPage.of(view(caller, day), caller, formData, wrong));
+        PeopleUrls.page(caller, "Membership").failing(!errors.isEmpty()),
+        SeatsPage.of(view(caller, day), caller, formData, errors));
   }
 
   @GET
@@ -111,7 +111,7 @@ public class PeopleController extends AbstractController {
   public Response history() {
     Caller caller = caller();
     PeopleHistory history =
-        auditTrailService.ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
+        auditTrailService.ofPartnership(caller.user()).orElseThrow(NotFoundException::new);
     return pages.show(
         "people/history.vm",
         PeopleUrls.page(caller, "People history"),
@@ -124,7 +124,7 @@ public class PeopleController extends AbstractController {
     Caller caller = caller();
     ListRows.Page<ListRows.AccessLogRow> rows =
         auditTrailService
-            .accessLog(caller.who(), Math.max(1, page))
+            .accessLog(caller.user(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "people/readings.vm",
@@ -133,6 +133,6 @@ public class PeopleController extends AbstractController {
   }
 
   private PeopleView view(Caller caller, Optional<LocalDate> day) {
-    return peopleService.view(caller.who(), day).orElseThrow(NotFoundException::new);
+    return peopleService.view(caller.user(), day).orElseThrow(NotFoundException::new);
   }
 }

@@ -26,9 +26,9 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
    * Returns the form, or empty if the entry does not exist or has nothing that the caller may
    * erase.
    */
-  Optional<ErasureForm> form(long place, FormData formData) {
+  Optional<ErasureForm> form(long sequence, FormData formData) {
     return history.entries().stream()
-        .filter(e -> e.place() == place)
+        .filter(e -> e.sequence() == sequence)
         .filter(e -> EntryErasurePolicy.canErase(caller, e))
         .map(e -> new ErasureForm(erasureContext(e), all(e), formData))
         .findFirst();
@@ -37,13 +37,13 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
   private ErasureForm.Subject erasureContext(JournalEntry entry) {
     return new ErasureForm.Subject(
         "People",
-        entry.place(),
+        entry.sequence(),
         history.entryFormatter().title(entry),
-        "Entry " + entry.place() + ", " + entry.metadata().happened().words(),
+        "Entry " + entry.sequence() + ", " + entry.metadata().happened().displayText(),
         currentAppointmentsNote(entry)
             + "Their roles are kept. A person whose name is erased is shown as “Name erased”. Their sign-in identifier is kept, because the audit trail refers to it.",
         "To correct a mistake, withdraw the entry or change the name instead.",
-        PeopleUrls.erase(caller, entry.place()),
+        PeopleUrls.erase(caller, entry.sequence()),
         PeopleUrls.people(caller) + "/history",
         history.people().tag());
   }
@@ -53,7 +53,7 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
    * ended.
    */
   private String currentAppointmentsNote(JournalEntry entry) {
-    if (!(entry.what() instanceof PersonNamed named)) {
+    if (!(entry.event() instanceof PersonNamed named)) {
       return "";
     }
     AppointmentFormatter formatter = new AppointmentFormatter(history.people());
@@ -79,7 +79,7 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
         .ifPresent(
             person ->
                 history.entries().stream()
-                    .filter(e -> e.place() != entry.place())
+                    .filter(e -> e.sequence() != entry.sequence())
                     .filter(e -> subjectOf(e).equals(Optional.of(person)))
                     .flatMap(e -> answers(e).stream())
                     .forEach(all::add));
@@ -91,21 +91,21 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
    * account that accepted.
    */
   private Optional<PersonId> subjectOf(JournalEntry entry) {
-    if (entry.what() instanceof AccountConfirmationRequested request) {
+    if (entry.event() instanceof AccountConfirmationRequested request) {
       boolean confirmed =
           history
               .people()
               .roster()
-              .accountRequest(entry.place())
+              .accountRequest(entry.sequence())
               .filter(found -> found.status() == AccountRequest.Status.CONFIRMED)
               .isPresent();
       return Optional.of(
           confirmed ? history.people().roster().resolve(request.invited()) : request.person());
     }
     Optional<PersonId> person =
-        entry.what() instanceof PersonNamed named
+        entry.event() instanceof PersonNamed named
             ? Optional.of(named.person())
-            : entry.what() instanceof HowToReach reach
+            : entry.event() instanceof HowToReach reach
                 ? Optional.of(reach.person())
                 : Optional.empty();
     return person.map(history.people().roster()::resolve);
@@ -113,7 +113,7 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
 
   private List<Answer> answers(JournalEntry of) {
     PartnershipEntryFormatter formatter = history.entryFormatter();
-    return of.what().answers().entrySet().stream()
+    return of.event().answers().entrySet().stream()
         .filter(answer -> EntryErasurePolicy.isErasable(answer.getValue()))
         .map(answer -> answer(of, answer.getKey(), answer.getValue(), formatter))
         .toList();
@@ -122,6 +122,6 @@ record PeopleErasure(PeopleHistory history, Caller caller) {
   private static Answer answer(
       JournalEntry of, String field, Value value, PartnershipEntryFormatter formatter) {
     return new Answer(
-        of.place(), field, formatter.label(field), formatter.formatValue(field, value));
+        of.sequence(), field, formatter.label(field), formatter.formatValue(field, value));
   }
 }

@@ -28,7 +28,7 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
   @Inject AuditTrailService auditTrailService;
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @Override
   protected Caller open() {
@@ -52,7 +52,7 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
 
   @Override
   protected Outcome<?> erase(Caller caller, ErasureCommand.Erase command, CommandOptions options) {
-    return peopleService.execute(caller.who(), command, options);
+    return peopleService.execute(caller.user(), command, options);
   }
 
   @Override
@@ -63,9 +63,9 @@ public class PeopleErasureController extends AbstractErasureController<Caller> {
   @Override
   protected ErasureForm buildForm(Caller caller, FormData formData) {
     PeopleHistory history =
-        auditTrailService.ofPartnership(caller.who()).orElseThrow(NotFoundException::new);
+        auditTrailService.ofPartnership(caller.user()).orElseThrow(NotFoundException::new);
     return new PeopleErasure(history, caller)
-        .form(place, formData)
+        .form(sequence, formData)
         .orElseThrow(NotFoundException::new);
   }
 }

@@ -21,7 +21,7 @@ public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<Histor
         PeopleUrls.tabs(caller, history.people(), "/history"),
         history.chainHolds(),
         history.entries().stream()
-            .sorted(Comparator.comparing(JournalEntry::place).reversed())
+            .sorted(Comparator.comparing(JournalEntry::sequence).reversed())
             .map(formatter::of)
             .map(entry -> new HistoryItem(entry, links(entry, history.people().manages(), caller)))
             .toList());
@@ -30,12 +30,14 @@ public record PeopleHistoryPage(List<Link> tabs, boolean chainHolds, List<Histor
   private static HistoryItem.Links links(
       FormattedEntry formattedEntry, boolean manages, Caller caller) {
     JournalEntry entry = formattedEntry.entry();
-    boolean may = entry.what() instanceof Appointed || entry.what() instanceof AppointmentEnded;
+    boolean may = entry.event() instanceof Appointed || entry.event() instanceof AppointmentEnded;
     return new HistoryItem.Links(
         manages && may && formattedEntry.later().isEmpty()
-            ? PeopleUrls.withdraw(caller, entry.place())
+            ? PeopleUrls.withdraw(caller, entry.sequence())
             : "",
-        EntryErasurePolicy.canErase(caller, entry) ? PeopleUrls.erase(caller, entry.place()) : "",
+        EntryErasurePolicy.canErase(caller, entry)
+            ? PeopleUrls.erase(caller, entry.sequence())
+            : "",
         "");
   }
 }

@@ -21,7 +21,7 @@ public final class PeopleUrls {
   private PeopleUrls() {}
 
   static String people(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "people");
+    return Urls.of("p", caller.user().partnership().value(), "people");
   }
 
   /**
@@ -56,12 +56,12 @@ public final class PeopleUrls {
     return people(caller) + Urls.of("end", appointment);
   }
 
-  static String withdraw(Caller caller, long place) {
-    return people(caller) + Urls.of("withdraw", Long.toString(place));
+  static String withdraw(Caller caller, long sequence) {
+    return people(caller) + Urls.of("withdraw", Long.toString(sequence));
   }
 
-  static String erase(Caller caller, long place) {
-    return people(caller) + Urls.of("erase", Long.toString(place));
+  static String erase(Caller caller, long sequence) {
+    return people(caller) + Urls.of("erase", Long.toString(sequence));
   }
 
   static Page page(Caller caller, String title) {
@@ -85,19 +85,20 @@ public final class PeopleUrls {
       tabs.add(
           new Link(
               "Organisations",
-              Urls.of("p", caller.who().partnership().value(), ORGANISATIONS),
+              Urls.of("p", caller.user().partnership().value(), ORGANISATIONS),
               activeTab.equals(ORGANISATIONS)));
     }
     tabs.add(tab(caller, "Membership", "/seats", activeTab));
     tabs.add(
-        Link.to("Non-working days", Urls.of("p", caller.who().partnership().value(), "calendar")));
+        Link.to("Non-working days", Urls.of("p", caller.user().partnership().value(), "calendar")));
     if (readsHistory) {
       tabs.add(tab(caller, "History", "/history", activeTab));
     }
     if (caller.maySeeAccessLog()) {
       tabs.add(tab(caller, "Access log", ACCESS_LOG, activeTab));
       tabs.add(
-          Link.to("Refused actions", Urls.of("p", caller.who().partnership().value(), "refusals")));
+          Link.to(
+              "Refused actions", Urls.of("p", caller.user().partnership().value(), "refusals")));
     }
     return tabs;
   }

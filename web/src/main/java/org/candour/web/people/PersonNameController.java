@@ -45,13 +45,13 @@ public class PersonNameController extends AbstractController {
     Caller caller = caller();
     FormData formData = new FormData(sent);
     PersonNameForm form = form(caller, formData);
-    List<FieldError> wrong = form.errors();
-    FormStage stage = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage stage = FormStage.of(formData, errors);
     if (stage != FormStage.SEND) {
-      return show(wrong.isEmpty() ? 200 : 422, stage, caller, formData, wrong);
+      return show(errors.isEmpty() ? 200 : 422, stage, caller, formData, errors);
     }
     return OutcomePage.of(
-        peopleService.execute(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        peopleService.execute(caller.user(), form.command(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(PeopleUrls.person(caller, form.person()), FlashMessage.NAMED),
         (status, reasons) ->
@@ -64,18 +64,18 @@ public class PersonNameController extends AbstractController {
   }
 
   private Response show(
-      int status, FormStage stage, Caller caller, FormData formData, List<FieldError> wrong) {
+      int status, FormStage stage, Caller caller, FormData formData, List<FieldError> errors) {
     return pages.show(
         status,
         "people/name-" + stage.template() + ".vm",
-        PeopleUrls.subpage(caller, "Name and email address").failing(!wrong.isEmpty()),
-        form(caller, formData).page(wrong));
+        PeopleUrls.subpage(caller, "Name and email address").failing(!errors.isEmpty()),
+        form(caller, formData).page(errors));
   }
 
   private PersonNameForm form(Caller caller, FormData formData) {
     PeopleView view =
         peopleService
-            .view(caller.who(), Optional.empty())
+            .view(caller.user(), Optional.empty())
             .filter(PeopleView::manages)
             .orElseThrow(NotFoundException::new);
     return new PersonNameForm(view, caller, formData);

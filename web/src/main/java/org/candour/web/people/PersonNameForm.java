@@ -26,7 +26,7 @@ record PersonNameForm(PeopleView view, Caller caller, FormData formData) {
     return new AppointmentFormatter(view).person(formData.text(WHO));
   }
 
-  PersonNamePage page(List<FieldError> wrong) {
+  PersonNamePage page(List<FieldError> errors) {
     Optional<PersonId> known = known();
     boolean renaming = known.isPresent() && !formData.is("adding", "yes");
     String before = known.map(new AppointmentFormatter(view)::name).orElse("");
@@ -41,11 +41,11 @@ record PersonNameForm(PeopleView view, Caller caller, FormData formData) {
         formData.text(WHO),
         formData.text(NAME).isEmpty() && renaming ? before : formData.text(NAME),
         formData.fields().containsKey(ADDRESS) ? formData.text(ADDRESS) : currentEmail(),
-        FieldError.messageFor(WHO, wrong),
-        FieldError.messageFor(NAME, wrong),
-        FieldError.messageFor(ADDRESS, wrong),
+        FieldError.messageFor(WHO, errors),
+        FieldError.messageFor(NAME, errors),
+        FieldError.messageFor(ADDRESS, errors),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   /** Returns the person's current email address. */
@@ -54,26 +54,26 @@ record PersonNameForm(PeopleView view, Caller caller, FormData formData) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (formData.text(NAME).isEmpty()) {
-      wrong.add(FieldError.input(NAME, "Enter the person's name"));
+      errors.add(FieldError.input(NAME, "Enter the person's name"));
     }
     if (!formData.text(ADDRESS).isEmpty()
         && !WorkEmailAddress.isValid(WorkEmailAddress.extract(formData.text(ADDRESS)))) {
-      wrong.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
+      errors.add(FieldError.input(ADDRESS, WorkEmailAddress.WRONG.replaceFirst("\\.$", "")));
     }
     if (formData.text(WHO).isEmpty()) {
-      wrong.add(FieldError.input(WHO, "Enter their sign-in identifier"));
+      errors.add(FieldError.input(WHO, "Enter their sign-in identifier"));
     } else if (formData.text(WHO).length() > MAX_ID_LENGTH) {
-      wrong.add(FieldError.input(WHO, "The sign-in identifier must be 80 characters or fewer"));
+      errors.add(FieldError.input(WHO, "The sign-in identifier must be 80 characters or fewer"));
     } else if (formData.is("adding", "yes") && known().isPresent()) {
-      wrong.add(
+      errors.add(
           FieldError.input(
               WHO,
               "This identifier already belongs to "
                   + known().map(new AppointmentFormatter(view)::name).orElse("this person")));
     }
-    return wrong;
+    return errors;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */

@@ -60,7 +60,7 @@ public record PersonPage(
   public record Row(PeoplePage.Span span, String because, String end, String withdraw) {}
 
   static PersonPage of(PersonId person, PeopleView view, UncoveredWorkSection left, Caller caller) {
-    boolean self = caller.who().person().equals(person);
+    boolean self = caller.user().person().equals(person);
     boolean manages = view.manages();
     AppointmentFormatter formatter = new AppointmentFormatter(view);
     boolean waits = InvitedPerson.isProvisional(person);
@@ -81,7 +81,7 @@ public record PersonPage(
         UUID.randomUUID().toString(),
         manages && !self ? PeopleUrls.appoint(caller, person) : "",
         manages ? PeopleUrls.name(caller, person) : "",
-        caller.inBusinessUnit() && !waits && !SandboxId.isSandbox(caller.who().partnership())
+        caller.inBusinessUnit() && !waits && !SandboxId.isSandbox(caller.user().partnership())
             ? PeopleUrls.accountChange(caller, person)
             : "",
         caller.inBusinessUnit() ? PeopleUrls.retention(caller, person) : "",
@@ -141,6 +141,6 @@ public record PersonPage(
         PeoplePage.span(status, formatter),
         status.ended().map(e -> PartnershipEntryFormatter.endReasonText(e.because())).orElse(""),
         may && time == AppointmentFormatter.Time.NOW ? PeopleUrls.end(caller, status.id()) : "",
-        may ? PeopleUrls.withdraw(caller, status.place()) : "");
+        may ? PeopleUrls.withdraw(caller, status.sequence()) : "");
   }
 }

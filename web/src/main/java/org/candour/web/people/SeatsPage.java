@@ -56,19 +56,21 @@ public record SeatsPage(
       List<Link> deputies,
       List<ReasonView> vacancies) {}
 
-  static SeatsPage of(PeopleView view, Caller caller, FormData formData, List<FieldError> wrong) {
+  static SeatsPage of(PeopleView view, Caller caller, FormData formData, List<FieldError> errors) {
     return new SeatsPage(
         PeopleUrls.tabs(caller, view, "/seats"),
         PeopleUrls.people(caller) + "/seats",
         LondonTime.format(view.on()),
         Parts.of("on", formData),
-        FieldError.messageFor("on", wrong),
+        FieldError.messageFor("on", errors),
         view.framework().bodies().values().stream()
             .map(c -> body(c.body(), view, caller))
             .filter(b -> !b.seats().isEmpty())
             .toList(),
-        view.unheld().stream().map(u -> vacancy(u.says(), u.rule().map(ReasonView::of))).toList(),
-        ErrorSummary.of(wrong));
+        view.unheld().stream()
+            .map(u -> vacancy(u.message(), u.rule().map(ReasonView::of)))
+            .toList(),
+        ErrorSummary.of(errors));
   }
 
   private static BodyPart body(Body body, PeopleView view, Caller caller) {
@@ -93,13 +95,13 @@ public record SeatsPage(
         holders(deputy::equals, view, caller),
         view.vacancies().stream()
             .filter(v -> v.body().equals(body.id()) && v.seat().equals(seat.id()))
-            .map(v -> vacancy(v.says(), v.rule().map(ReasonView::of)))
+            .map(v -> vacancy(v.message(), v.rule().map(ReasonView::of)))
             .toList());
   }
 
-  private static ReasonView vacancy(String says, Optional<ReasonView> rule) {
+  private static ReasonView vacancy(String message, Optional<ReasonView> rule) {
     return new ReasonView(
-        says,
+        message,
         "",
         rule.map(ReasonView::rule).orElse(""),
         rule.map(ReasonView::cites).orElse(""),

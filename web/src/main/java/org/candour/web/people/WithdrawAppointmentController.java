@@ -44,7 +44,7 @@ public class WithdrawAppointmentController extends AbstractController {
   @Inject AuditTrailService auditTrailService;
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @GET
   public Response form() {
@@ -59,16 +59,16 @@ public class WithdrawAppointmentController extends AbstractController {
     FormData formData = new FormData(sent);
     String reason = formData.text(REASON);
     if (reason.isEmpty() || TextInput.length(reason) > FieldKind.LONGEST_NARRATIVE) {
-      String says =
+      String message =
           reason.isEmpty()
               ? "Enter what was wrong"
               : "The reason must be 20,000 characters or fewer";
-      return show(422, caller, formData, List.of(FieldError.input(REASON, says)));
+      return show(422, caller, formData, List.of(FieldError.input(REASON, message)));
     }
     return OutcomePage.of(
         peopleService.execute(
-            caller.who(),
-            new AppointmentCommand.WithdrawAppointment(place, reason),
+            caller.user(),
+            new AppointmentCommand.WithdrawAppointment(sequence, reason),
             CommandOptionFields.options(formData)),
         view -> PageResponses.redirectTo(PeopleUrls.people(caller), FlashMessage.TAKEN_BACK),
         (status, reasons) ->
@@ -79,37 +79,37 @@ public class WithdrawAppointmentController extends AbstractController {
                 reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
 
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
     PeopleHistory history =
         auditTrailService
-            .ofPartnership(caller.who())
+            .ofPartnership(caller.user())
             .filter(h -> h.people().manages())
             .orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "people/withdraw.vm",
-        PeopleUrls.subpage(caller, "Withdraw an entry").failing(!wrong.isEmpty()),
-        page(history, caller, formData, wrong));
+        PeopleUrls.subpage(caller, "Withdraw an entry").failing(!errors.isEmpty()),
+        page(history, caller, formData, errors));
   }
 
   private WithdrawAppointmentPage page(
-      PeopleHistory history, Caller caller, FormData formData, List<FieldError> wrong) {
+      PeopleHistory history, Caller caller, FormData formData, List<FieldError> errors) {
     JournalEntry entry =
         history.entries().stream()
-            .filter(e -> e.place() == place)
-            .filter(e -> e.what() instanceof Appointed || e.what() instanceof AppointmentEnded)
+            .filter(e -> e.sequence() == sequence)
+            .filter(e -> e.event() instanceof Appointed || e.event() instanceof AppointmentEnded)
             .findFirst()
             .orElseThrow(NotFoundException::new);
     return new WithdrawAppointmentPage(
         history.entryFormatter().title(entry),
-        "Entry " + place + ", " + entry.metadata().happened().words(),
-        entry.what() instanceof AppointmentEnded,
-        PeopleUrls.withdraw(caller, place),
+        "Entry " + sequence + ", " + entry.metadata().happened().displayText(),
+        entry.event() instanceof AppointmentEnded,
+        PeopleUrls.withdraw(caller, sequence),
         PeopleUrls.people(caller),
         formData.text(REASON),
-        FieldError.messageFor(REASON, wrong),
+        FieldError.messageFor(REASON, errors),
         history.people().tag(),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 }

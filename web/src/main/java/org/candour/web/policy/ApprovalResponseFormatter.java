@@ -24,24 +24,26 @@ public final class ApprovalResponseFormatter {
   private static String describe(JournalEntry entry, Map<String, String> names) {
     String by = entry.metadata().by().person().value();
     String did =
-        entry.what() instanceof PolicyApproved
+        entry.event() instanceof PolicyApproved
             ? " approved it on "
-            : entry.what() instanceof PolicyReturned
+            : entry.event() instanceof PolicyReturned
                 ? " returned it for changes on "
                 : " withdrew it on ";
-    String says =
+    String message =
         names.getOrDefault(by, by)
             + did
             + LondonTime.format(LondonTime.dayOf(entry.metadata().recorded()));
-    return entry.what() instanceof PolicyApproved ? says + "." : says + ": “" + reason(entry) + "”";
+    return entry.event() instanceof PolicyApproved
+        ? message + "."
+        : message + ": “" + reason(entry) + "”";
   }
 
   private static String reason(JournalEntry entry) {
     return entry
-        .what()
+        .event()
         .answers()
         .getOrDefault(PolicyReturned.REASON, new Value.Erased())
         .open()
-        .words();
+        .displayText();
   }
 }

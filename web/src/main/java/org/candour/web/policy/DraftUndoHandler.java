@@ -40,14 +40,14 @@ public class DraftUndoHandler {
       int upTo,
       FormData formData,
       Function<DraftView, Response> done) {
-    int before = draftService.draft(caller.who(), draft).map(DraftUndoHandler::newest).orElse(0);
+    int before = draftService.draft(caller.user(), draft).map(DraftUndoHandler::newest).orElse(0);
     PolicyDraftCommand command =
         upTo > 0
             ? new PolicyDraftCommand.UndoUpTo(draft, revision, upTo)
             : new PolicyDraftCommand.UndoRevision(draft, revision);
     Outcome<DraftView> outcome =
-        draftService.execute(caller.who(), command, CommandOptionFields.options(formData));
-    String home = Urls.of("p", caller.who().partnership().value(), "policy", "draft");
+        draftService.execute(caller.user(), command, CommandOptionFields.options(formData));
+    String home = Urls.of("p", caller.user().partnership().value(), "policy", "draft");
     if (outcome instanceof Outcome.Changed<DraftView> since) {
       return show(409, caller, conflictPage(caller, since.current(), revision, home));
     }
@@ -65,11 +65,11 @@ public class DraftUndoHandler {
     return UndoPage.conflict(
         view,
         revision,
-        caller.who().person(),
+        caller.user().person(),
         home,
         number ->
             draftService
-                .text(caller.who(), view.draft().id(), number)
+                .text(caller.user(), view.draft().id(), number)
                 .orElseThrow(NotFoundException::new));
   }
 
@@ -82,7 +82,7 @@ public class DraftUndoHandler {
     return UndoPage.refused(
         "This change could not be undone",
         reasons.stream()
-            .map(reason -> reason.says() + reason.remedy().map(r -> " " + r).orElse(""))
+            .map(reason -> reason.message() + reason.remedy().map(r -> " " + r).orElse(""))
             .toList(),
         home);
   }

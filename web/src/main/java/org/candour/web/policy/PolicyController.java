@@ -65,7 +65,7 @@ public class PolicyController extends AbstractController {
   }
 
   private String update(Caller caller) {
-    return policyUpdateService.isAvailable(caller.who()) ? policyUrl(caller) + "/update" : "";
+    return policyUpdateService.isAvailable(caller.user()) ? policyUrl(caller) + "/update" : "";
   }
 
   /**
@@ -79,7 +79,7 @@ public class PolicyController extends AbstractController {
       links.add(
           new Link(
               draftService
-                  .open(caller.who())
+                  .open(caller.user())
                   .map(PolicyController::continueDraftLabel)
                   .orElse("Change this policy"),
               policy + "/draft",
@@ -87,14 +87,14 @@ public class PolicyController extends AbstractController {
       links.add(
           Link.to(
               "Try it in a practice area",
-              Urls.of("p", caller.who().partnership().value(), "sandbox")));
+              Urls.of("p", caller.user().partnership().value(), "sandbox")));
     }
     links.add(Link.to("Versions", policy + "/versions"));
     return links;
   }
 
   private static String policyUrl(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "policy");
+    return Urls.of("p", caller.user().partnership().value(), "policy");
   }
 
   private static String continueDraftLabel(DraftView draft) {
@@ -108,7 +108,7 @@ public class PolicyController extends AbstractController {
   /** Describes the next version, if one is published to take effect later. */
   private String next(Caller caller) {
     LocalDate today = LondonTime.dayOf(clock.instant());
-    return partnershipService.frameworks(caller.who()).stream()
+    return partnershipService.frameworks(caller.user()).stream()
         .filter(f -> f.inForceFrom().isAfter(today))
         .min(Comparator.comparing(StoredFramework::inForceFrom))
         .flatMap(f -> new FrameworkReader().read(f.text().array()).framework())
@@ -119,8 +119,8 @@ public class PolicyController extends AbstractController {
   /** Returns the checker's warnings for the version in force. */
   private List<WarningView> warnings(Caller caller) {
     UploadContext upload =
-        UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
-    return partnershipService.frameworks(caller.who()).stream()
+        UploadContext.to(caller.user().partnership(), LondonTime.dayOf(clock.instant()));
+    return partnershipService.frameworks(caller.user()).stream()
         .filter(f -> f.version() == caller.framework().version())
         .flatMap(
             f ->

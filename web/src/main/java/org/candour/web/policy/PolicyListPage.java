@@ -76,7 +76,7 @@ public record PolicyListPage(
     return new Item(
         topic.title() + " (rule " + id + ")",
         outline.urlOf(topic.id()) + RuleLink.to(id),
-        rule.cites().words(),
+        rule.cites().displayText(),
         rule.assumed().orElseThrow());
   }
 
@@ -88,7 +88,7 @@ public record PolicyListPage(
             ? "This policy has no warnings."
             : "Check these when you next review your policy. They do not stop it from working.",
         warnings.stream()
-            .map(warning -> new Item(warning.says(), "", warning.where(), warning.fix()))
+            .map(warning -> new Item(warning.message(), "", warning.where(), warning.fix()))
             .toList());
   }
 

@@ -41,7 +41,7 @@ public record PolicyPage(
   public record Shortcut(String anchor, String text, String title, String href) {}
 
   /** A non-blocking warning about the document. */
-  public record WarningView(String says, String fix, String where) {
+  public record WarningView(String message, String fix, String where) {
     /** Maps the warnings of a published text, which always parses. */
     public static List<WarningView> all(String yaml, List<FrameworkError> warnings) {
       return warnings.isEmpty()
@@ -57,7 +57,7 @@ public record PolicyPage(
                   new WarningView(
                       formatter.message(frameworkError),
                       formatter.suggestedFix(frameworkError),
-                      policy.breadcrumb(frameworkError.place().path())));
+                      policy.breadcrumb(frameworkError.location().path())));
     }
   }
 
@@ -71,7 +71,7 @@ public record PolicyPage(
       String id,
       String anchor,
       String href,
-      String says,
+      String message,
       String cites,
       String enforcement,
       String colour,
@@ -144,7 +144,7 @@ public record PolicyPage(
     PolicyTopic topic = outline.topicOf(id);
     return new Shortcut(
         RuleLink.anchor(id),
-        rule.says() + " " + rule.cites().words() + " (rule " + id + ").",
+        rule.text() + " " + rule.cites().displayText() + " (rule " + id + ").",
         topic.title(),
         outline.urlOf(topic.id()) + RuleLink.to(id));
   }
@@ -155,7 +155,7 @@ public record PolicyPage(
         id,
         anchor,
         RuleLink.to(id),
-        rule.says(),
+        rule.text(),
         PolicyClause.describeSource(rule),
         PolicyClause.describeEnforcement(rule),
         colour(rule),

@@ -168,7 +168,7 @@ public record PolicyTopicPage(
       views.add(
           new StatementView(
               statement.topic().equals(topic) ? "" : statement.topic(),
-              statement.says(),
+              statement.message(),
               statement.parts(),
               statement.silent(),
               "?at=" + Urls.encode(statement.at()) + "&rule=" + rule));

@@ -16,16 +16,21 @@ import org.candour.domain.time.LondonTime;
 /**
  * View model that explains why a change to the draft was not undone, and what can be done instead.
  *
- * @param says the reasons, as sentences
+ * @param sentences the reasons, as sentences
  * @param draft the URL of the draft
  * @param revision the token of the change
  * @param upTo the newest revision, if the later changes can be undone too; otherwise 0
  * @param changes the sentences that would then change
  */
 public record UndoPage(
-    String title, List<String> says, String draft, String revision, int upTo, List<Row> changes) {
+    String title,
+    List<String> sentences,
+    String draft,
+    String revision,
+    int upTo,
+    List<Row> changes) {
   public UndoPage {
-    says = List.copyOf(says);
+    sentences = List.copyOf(sentences);
     changes = List.copyOf(changes);
   }
 
@@ -33,8 +38,8 @@ public record UndoPage(
   public record Row(String part, String newest, String mine) {}
 
   /** Builds the page for a refusal that offers no alternative. */
-  static UndoPage refused(String title, List<String> says, String draft) {
-    return new UndoPage(title, says, draft, "", 0, List.of());
+  static UndoPage refused(String title, List<String> sentences, String draft) {
+    return new UndoPage(title, sentences, draft, "", 0, List.of());
   }
 
   /**
@@ -44,16 +49,16 @@ public record UndoPage(
    * @param texts returns the text of any revision
    */
   static UndoPage conflict(
-      DraftView view, int revision, PersonId who, String draft, IntFunction<PolicyText> texts) {
+      DraftView view, int revision, PersonId person, String draft, IntFunction<PolicyText> texts) {
     int newest = view.draft().revision();
-    List<String> says = new ArrayList<>();
+    List<String> sentences = new ArrayList<>();
     List<Object> before = conflictingValues(view, texts.apply(revision));
     for (RevisionRow revisionRow : view.revisions()) {
       if (revisionRow.revision() > revision) {
         List<Object> after = conflictingValues(view, texts.apply(revisionRow.revision()));
         if (!after.equals(before)) {
-          String by = revisionRow.by().equals(who) ? "You" : view.name(revisionRow);
-          says.add(
+          String by = revisionRow.by().equals(person) ? "You" : view.name(revisionRow);
+          sentences.add(
               by
                   + " changed the same section again on "
                   + LondonTime.format(revisionRow.at())
@@ -64,7 +69,7 @@ public record UndoPage(
     }
     return new UndoPage(
         "This has been changed again since",
-        says.stream().distinct().toList(),
+        sentences.stream().distinct().toList(),
         draft,
         DraftRevisionToken.of(view.draft(), revision),
         newest,

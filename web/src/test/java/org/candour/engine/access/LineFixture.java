@@ -8,7 +8,7 @@ public final class LineFixture {
   private LineFixture() {}
 
   /** Creates a line whose text is the complete answer. */
-  public static Line of(String label, String words) {
-    return new Line(label, words, Optional.empty());
+  public static Line of(String label, String text) {
+    return new Line(label, text, Optional.empty());
   }
 }

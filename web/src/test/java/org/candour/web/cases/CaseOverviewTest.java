@@ -130,7 +130,7 @@ class CaseOverviewTest {
     Caller unit = fixture.caller();
     CaseView view =
         fixture.view(
-            new Caller(unit.who(), "Member", List.of(), Set.of(), false, false, unit.framework()));
+            new Caller(unit.user(), "Member", List.of(), Set.of(), false, false, unit.framework()));
 
     assertThat(page(view, null).returns().get(0).rows())
         .allSatisfy(row -> assertThat(row.chase() + row.addContactUrl()).isEmpty());

@@ -378,7 +378,7 @@ class CasePageFactoryTest {
 
   private static Caller caller(Caller like, boolean oversees) {
     return new Caller(
-        like.who(),
+        like.user(),
         like.name(),
         like.capacities(),
         like.agencies(),

@@ -45,7 +45,7 @@ class LimitedCasePageTest {
                     new ReturnLocator(view.reference(), "review-1", step.step().id(), agency),
                     "The " + agency,
                     step,
-                    step.step().asks(),
+                    step.step().questions(),
                     Optional.of("Look at <March> first."),
                     List.of(),
                     Optional.empty()));

@@ -28,10 +28,10 @@ class AttendanceFormTest {
   }
 
   private static AttendanceForm submitted(
-      MeetingView view, Candidate who, String where, String as) {
+      MeetingView view, Candidate candidate, String where, String as) {
     MultivaluedMap<String, String> form = new MultivaluedHashMap<>();
-    form.putSingle(AttendanceForm.WHERE + who.person(), where);
-    form.putSingle(AttendanceForm.AS + who.person(), as);
+    form.putSingle(AttendanceForm.WHERE + candidate.person(), where);
+    form.putSingle(AttendanceForm.AS + candidate.person(), as);
     return new AttendanceForm(view, new FormData(form));
   }
 
@@ -39,9 +39,9 @@ class AttendanceFormTest {
   @MethodSource("met")
   void is_one_change_for_each_person(CasePageFixture scenes) {
     MeetingView view = meeting(scenes);
-    for (Candidate who : view.maySit()) {
+    for (Candidate candidate : view.maySit()) {
       for (String where : List.of("room", "online", "away")) {
-        assertTrue(submitted(view, who, where, "INVITEE").changes().size() <= 1);
+        assertTrue(submitted(view, candidate, where, "INVITEE").changes().size() <= 1);
       }
     }
   }
@@ -50,19 +50,19 @@ class AttendanceFormTest {
   @MethodSource("met")
   void is_invalid_if_the_page_does_not_offer_that_answer(CasePageFixture scenes) {
     MeetingView view = meeting(scenes);
-    Candidate who = view.maySit().get(0);
-    AttendanceForm nowhere = submitted(view, who, "moon", "");
+    Candidate candidate = view.maySit().get(0);
+    AttendanceForm nowhere = submitted(view, candidate, "moon", "");
     assertEquals(
-        List.of("Select whether " + who.name() + " is in the room, online or absent"),
+        List.of("Select whether " + candidate.name() + " is in the room, online or absent"),
         messages(nowhere));
     assertEquals(List.of(), nowhere.changes());
     assertEquals(
-        List.of("Select how " + who.name() + " is attending"),
-        messages(submitted(view, who, "room", "KING")));
-    assertEquals(List.of(), messages(submitted(view, who, "room", "")));
+        List.of("Select how " + candidate.name() + " is attending"),
+        messages(submitted(view, candidate, "room", "KING")));
+    assertEquals(List.of(), messages(submitted(view, candidate, "room", "")));
   }
 
   private static List<String> messages(AttendanceForm attendance) {
-    return attendance.validate().stream().map(FieldError::reason).map(r -> r.says()).toList();
+    return attendance.validate().stream().map(FieldError::reason).map(r -> r.message()).toList();
   }
 }

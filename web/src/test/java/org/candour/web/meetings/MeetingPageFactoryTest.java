@@ -183,19 +183,19 @@ class MeetingPageFactoryTest {
     assertTrue(shown.contains("not a working day: Christmas Day"));
     ScheduleMeetingForm form =
         new ScheduleMeetingForm(ScheduleMeetingForm.prefilled(""), scenes.caller());
-    List<FieldError> wrong = form.errors();
+    List<FieldError> errors = form.errors();
     String html =
         TestPageRenderer.page(
             "meetings/call.vm",
             frame.failing(true),
-            form.page(wrong, MeetingDateWarnings.of(Optional.empty(), List.of()), Set.of()));
+            form.page(errors, MeetingDateWarnings.of(Optional.empty(), List.of()), Set.of()));
     assertTrue(html.contains("Select the group that is meeting"), html);
   }
 
   @Test
   void take_the_first_sentence_of_a_verdict_for_a_heading() {
-    String says = "Not quorate: 2 of 3 are here. The police are not represented.";
-    assertEquals("Not quorate: 2 of 3 are here", SentenceSplitter.first(says));
-    assertEquals(List.of("The police are not represented."), SentenceSplitter.rest(says));
+    String message = "Not quorate: 2 of 3 are here. The police are not represented.";
+    assertEquals("Not quorate: 2 of 3 are here", SentenceSplitter.first(message));
+    assertEquals(List.of("The police are not represented."), SentenceSplitter.rest(message));
   }
 }

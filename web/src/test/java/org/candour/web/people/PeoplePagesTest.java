@@ -122,8 +122,9 @@ class PeoplePagesTest {
     return appointed(id, person, new HoldsPost(post), from);
   }
 
-  private static JournalEvent appointed(String id, PersonId person, Holding what, LocalDate from) {
-    return new Appointed(id, person, "agency-1", what, from, Optional.empty(), Map.of());
+  private static JournalEvent appointed(
+      String id, PersonId person, Holding holding, LocalDate from) {
+    return new Appointed(id, person, "agency-1", holding, from, Optional.empty(), Map.of());
   }
 
   private static void add(List<JournalEntry> journal, Framework framework, JournalEvent event) {
@@ -240,7 +241,7 @@ class PeoplePagesTest {
         new PeopleHistory(view(scenes.framework, true), journal(scenes.framework), List.of(), true);
     PeopleHistoryPage page = PeopleHistoryPage.of(history, scenes.caller());
     String html = render("history", scenes.caller(), page);
-    assertTrue(page.events().get(0).words().title().endsWith("withdrawn"), html);
+    assertTrue(page.events().get(0).formatted().title().endsWith("withdrawn"), html);
     assertTrue(html.contains("Ann &lt;script&gt; O&#39;Hara, role ended: "), html);
     assertTrue(html.contains("A new &lt;i&gt;post&lt;/i&gt;"), html);
     assertTrue(html.contains("Withdrawn in entry"), html);
@@ -388,7 +389,7 @@ class PeoplePagesTest {
         new PersonNameForm(
             view, scenes.caller(), formData("who", "ben", "name", "Ben", "adding", "yes"));
     assertEquals(
-        "This identifier already belongs to Ben Field", twice.errors().get(0).reason().says());
+        "This identifier already belongs to Ben Field", twice.errors().get(0).reason().message());
     PersonNameForm rename = new PersonNameForm(view, scenes.caller(), formData("who", "ben"));
     String html = render("name-form", scenes.caller(), rename.page(List.of()));
     assertTrue(html.contains("Change the name or email address of Ben Field"), html);
@@ -405,7 +406,7 @@ class PeoplePagesTest {
             formData("who", "ben", "name", "Ben", "address", "Ben Field, ben@example.org"));
     assertEquals(
         "Enter an email address in the correct format, like name@example.org",
-        reached.errors().get(0).reason().says());
+        reached.errors().get(0).reason().message());
     assertEquals(
         Optional.of("ben@example.org"),
         new PersonNameForm(

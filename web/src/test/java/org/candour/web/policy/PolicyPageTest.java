@@ -62,8 +62,8 @@ class PolicyPageTest {
             "", pages.values().stream().filter(html -> html.contains("app-clause")).toList());
 
     for (Rule rule : framework.rules().values()) {
-      assertThat(topics.contains(rule.says())).as(rule.says()).isTrue();
-      assertThat(topics.contains(rule.cites().words())).as(rule.id().value()).isTrue();
+      assertThat(topics.contains(rule.text())).as(rule.text()).isTrue();
+      assertThat(topics.contains(rule.cites().displayText())).as(rule.id().value()).isTrue();
       rule.assumed().ifPresent(note -> assertThat(topics.contains(note)).as(note).isTrue());
     }
     pages.forEach(
@@ -161,7 +161,7 @@ class PolicyPageTest {
     assertThat(warnings).isNotEmpty();
     assertThat(found(SECTION, html(reader, "", ""))).contains(PolicyReader.WARNINGS);
     assertThat(html(reader, PolicyReader.WARNINGS, ""))
-        .contains(warnings.stream().map(WarningView::says).toList());
+        .contains(warnings.stream().map(WarningView::message).toList());
   }
 
   @Test

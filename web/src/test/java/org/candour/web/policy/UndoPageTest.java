@@ -70,7 +70,7 @@ class UndoPageTest {
         List.of(
             "Ben Ali changed the same section again on 14 January 2026 at 10am.",
             "You changed the same section again on 14 January 2026 at 10am."),
-        page.says());
+        page.sentences());
     assertEquals(1, page.changes().size(), page::toString);
     assertTrue(page.changes().get(0).newest().contains("34 days"), page::toString);
     assertTrue(page.changes().get(0).mine().contains("31 days"), page::toString);

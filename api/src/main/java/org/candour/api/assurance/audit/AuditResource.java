@@ -70,7 +70,7 @@ public class AuditResource extends AbstractResource {
   @Produces(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     AuditCommand command = AuditCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();

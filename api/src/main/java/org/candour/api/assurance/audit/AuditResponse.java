@@ -100,7 +100,7 @@ public record AuditResponse(
             .map(
                 concern ->
                     new Concern(
-                        concern.place(),
+                        concern.sequence(),
                         concern.agency(),
                         concern.subject(),
                         concern.raised().entry().metadata().recorded(),

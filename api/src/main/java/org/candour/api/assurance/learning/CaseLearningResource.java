@@ -45,7 +45,7 @@ public class CaseLearningResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response execute(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     LearningCommand command =
         LearningCommandParser.read(
             json, config.getOptionalValue("candour.mail.host", String.class).isEmpty());

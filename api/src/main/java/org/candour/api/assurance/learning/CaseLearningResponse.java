@@ -67,7 +67,7 @@ public record CaseLearningResponse(List<ReviewLearning> reviews, List<SurveyLink
   private static EntryResponse entry(CaseLearning.Entry entry) {
     return new EntryResponse(
         LearningItemResponse.of(entry.item()),
-        entry.finding().map(ReviewFinding::place),
+        entry.finding().map(ReviewFinding::sequence),
         entry.finding().map(finding -> finding.filed().addressedBy()).orElse(List.of()),
         entry.earlier().sameThemeTotal(),
         LearningItemResponse.of(entry.earlier().sameTheme()),

@@ -89,7 +89,7 @@ public class LearningResource extends AbstractResource {
   @Produces(MediaType.APPLICATION_JSON)
   public Response answer(
       @PathParam("learningItem") String id, JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     SharingCommand command = SharingCommandParser.read(json, id);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();

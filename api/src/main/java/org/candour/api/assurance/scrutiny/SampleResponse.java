@@ -49,7 +49,7 @@ public record SampleResponse(
       Optional<Integer> population) {
     static Row of(SampleView.Row row) {
       return new Row(
-          row.place(),
+          row.sequence(),
           row.by(),
           row.capacity(),
           row.at(),

@@ -62,7 +62,7 @@ public class SamplesResource extends AbstractResource {
     return OutcomeResponses.createdWithoutETag(
         scrutinyService.draw(user(), command, options),
         here,
-        view -> Long.toString(view.row().place()),
+        view -> Long.toString(view.row().sequence()),
         SampleResponse::of);
   }
 
@@ -70,9 +70,9 @@ public class SamplesResource extends AbstractResource {
   @GET
   @Path("{place}")
   @RateLimited(RateLimit.COMPARISON)
-  public SampleResponse get(@PathParam("place") long place) {
+  public SampleResponse get(@PathParam("place") long sequence) {
     return scrutinyService
-        .sample(user(), place)
+        .sample(user(), sequence)
         .map(SampleResponse::of)
         .orElseThrow(ProblemException::notFound);
   }

@@ -50,7 +50,7 @@ public class ScrutinyAuditsResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response begin(JsonRequest json, @Context HttpHeaders headers, @Context UriInfo here) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     ScrutinyAuditCommand.BeginScrutinyAudit command =
         new ScrutinyAuditCommand.BeginScrutinyAudit(json.text("type"));
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();

@@ -32,7 +32,7 @@ public class ScrutinyDiaryResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(ScrutinyAuditsResource.MAX_BODY_BYTES)
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     ScrutinyAuditCommand command = ScrutinyAuditCommandParser.readDiary(json);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();

@@ -20,7 +20,7 @@ public record WorkspaceResponse(
 
   static WorkspaceResponse of(ScrutinyWorkspace workspace) {
     return new WorkspaceResponse(
-        workspace.caller().who().partnership().value(),
+        workspace.caller().user().partnership().value(),
         workspace.caller().framework().name(),
         workspace.tasks(),
         workspace.audits().stream().map(ScrutinyAuditResponse::of).toList(),

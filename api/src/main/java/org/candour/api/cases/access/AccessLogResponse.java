@@ -28,7 +28,7 @@ public record AccessLogResponse(List<Row> readings, int page, int pages, long to
                         r.at(),
                         r.name(),
                         Optional.of(r.capacity()).filter(c -> !c.isEmpty()),
-                        r.what(),
+                        r.kind(),
                         Optional.of(r.part()).filter(part -> !part.isEmpty()),
                         r.refused()))
             .toList();

@@ -41,7 +41,7 @@ public class AccessRequestsResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response requestAccess(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     AccessRequestCommand.AskAccess asks = AccessCommandParser.request(json);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();

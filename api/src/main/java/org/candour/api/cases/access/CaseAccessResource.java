@@ -38,7 +38,7 @@ public class CaseAccessResource extends AbstractResource {
    */
   @GET
   public CaseAccessResponse read() {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     return accessService
         .view(user, reference)
         .map(CaseAccessResponse::of)
@@ -51,7 +51,7 @@ public class CaseAccessResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response record(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     AccessCommand command = AccessCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();

@@ -69,7 +69,9 @@ public record CaseAccessResponse(
                         r.person(),
                         r.name(),
                         r.capacity(),
-                        r.accessReasons().stream().map(AccessDecision.AccessReason::says).toList(),
+                        r.accessReasons().stream()
+                            .map(AccessDecision.AccessReason::message)
+                            .toList(),
                         r.onRequest()))
             .toList(),
         view.waiting().stream()

@@ -49,7 +49,7 @@ public record FamilyResponse(Member subject, List<Member> relatives, List<Omissi
                         .map(
                             value ->
                                 new FactResponse(
-                                    field.id(), field.label(), value, field.words(value))))
+                                    field.id(), field.label(), value, field.displayText(value))))
             .toList());
   }
 }

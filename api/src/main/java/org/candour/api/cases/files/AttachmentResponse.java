@@ -34,7 +34,7 @@ public record AttachmentResponse(
   static AttachmentResponse of(FileView view) {
     return new AttachmentResponse(
         view.id(),
-        view.place(),
+        view.sequence(),
         view.state(),
         view.unreadable() ? Optional.of(true) : Optional.empty(),
         Optional.of(view.name()).filter(name -> !name.isEmpty()),

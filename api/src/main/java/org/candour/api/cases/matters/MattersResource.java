@@ -42,7 +42,7 @@ public class MattersResource extends AbstractResource {
   @GET
   @Produces(MediaType.APPLICATION_JSON)
   public RegistersResponse list() {
-    return RegistersResponse.of(matterService.registers(caller().who()));
+    return RegistersResponse.of(matterService.registers(caller().user()));
   }
 
   @GET
@@ -76,7 +76,7 @@ public class MattersResource extends AbstractResource {
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();
     return OutcomeResponses.withoutETag(
-        matterService.open(caller.who(), type, answers, options),
+        matterService.open(caller.user(), type, answers, options),
         Response.Status.CREATED,
         view -> RegisterResponse.MatterResponse.of(MatterView.of(view).orElseThrow()));
   }

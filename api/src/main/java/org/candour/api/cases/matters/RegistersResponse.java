@@ -39,6 +39,6 @@ public record RegistersResponse(List<Summary> registers) implements JsonResponse
         register.mayOpen(),
         register.open(),
         register.total(),
-        type.referral().asks().stream().map(QuestionResponse::of).toList());
+        type.referral().questions().stream().map(QuestionResponse::of).toList());
   }
 }

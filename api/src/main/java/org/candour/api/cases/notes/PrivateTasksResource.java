@@ -19,6 +19,6 @@ public class PrivateTasksResource extends AbstractResource {
   /** Lists open tasks, soonest first. */
   @GET
   public PrivateTasksResponse tasks() {
-    return PrivateTasksResponse.of(noteService.tasks(caller().who()));
+    return PrivateTasksResponse.of(noteService.tasks(caller().user()));
   }
 }

@@ -48,7 +48,7 @@ public class SharedNotesResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response add(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(json.narrative("text"));
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();

@@ -18,7 +18,11 @@ public record SharedNotesResponse(List<NoteResponse> notes) implements JsonRespo
             .map(
                 note ->
                     new NoteResponse(
-                        note.entry().place(), note.text(), note.author(), note.role(), note.at()))
+                        note.entry().sequence(),
+                        note.text(),
+                        note.author(),
+                        note.role(),
+                        note.at()))
             .toList());
   }
 }

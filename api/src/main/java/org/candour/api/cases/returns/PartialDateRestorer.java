@@ -25,7 +25,7 @@ record PartialDateRestorer(Map<String, Value> stored) {
     view.saved().forEach(saved -> stored.put(saved.field(), saved.value()));
     if (view.sent().isPresent()) {
       for (JournalEntry entry : view.inCase().history()) {
-        if (entry.what() instanceof ProgressEvent.StepDone done
+        if (entry.event() instanceof ProgressEvent.StepDone done
             && done.review().equals(view.at().review())
             && done.step().equals(view.at().step())
             && done.agency().orElse("").equals(view.at().agency())) {

@@ -87,9 +87,9 @@ public record ReturnResponse(
         view.at().agency(),
         view.agencyName(),
         view.duty().answers().stream().map(ReturnResponse::of).toList(),
-        view.asks().stream().map(QuestionResponse::of).toList(),
+        view.askedQuestions().stream().map(QuestionResponse::of).toList(),
         view.readers(),
-        view.words(),
+        view.text(),
         view.saved().stream()
             .map(
                 saved ->
@@ -100,7 +100,7 @@ public record ReturnResponse(
             .map(
                 sent ->
                     new SentResponse(
-                        sent.place(), sent.by(), sent.when(), sent.answer(), sent.read())),
+                        sent.sequence(), sent.by(), sent.when(), sent.answer(), sent.read())),
         view.duty().agreedFirst(),
         view.colleagues().stream()
             .map(colleague -> new ColleagueResponse(colleague.person().value(), colleague.name()))

@@ -21,8 +21,8 @@ public final class InvalidRequestException extends RuntimeException {
   }
 
   /** Creates an exception with a single field error. */
-  public static InvalidRequestException of(String field, String says) {
-    return new InvalidRequestException(List.of(Reason.input(field, says)));
+  public static InvalidRequestException of(String field, String message) {
+    return new InvalidRequestException(List.of(Reason.input(field, message)));
   }
 
   public List<Reason> reasons() {

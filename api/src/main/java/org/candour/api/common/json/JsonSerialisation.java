@@ -111,7 +111,7 @@ public final class JsonSerialisation {
     }
     return open instanceof Value.NotKnown
         ? Map.of("notKnown", true)
-        : open instanceof Value.Erased ? Map.of("erased", true) : open.words();
+        : open instanceof Value.Erased ? Map.of("erased", true) : open.displayText();
   }
 
   /**

@@ -9,12 +9,12 @@ import com.fasterxml.jackson.core.JsonLocation;
 public final class MalformedJsonException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  MalformedJsonException(String says, JsonLocation at) {
-    super(says + " Line " + at.getLineNr() + ", column " + at.getColumnNr() + ".");
+  MalformedJsonException(String message, JsonLocation at) {
+    super(message + " Line " + at.getLineNr() + ", column " + at.getColumnNr() + ".");
   }
 
-  MalformedJsonException(String says) {
-    super(says);
+  MalformedJsonException(String message) {
+    super(message);
   }
 
   /** Returns the error and its position. */

@@ -14,7 +14,7 @@ public record ReasonResponse(
 
   public static ReasonResponse of(Reason reason) {
     return new ReasonResponse(
-        reason.says(),
+        reason.message(),
         reason.kind(),
         reason.remedy(),
         reason.rule().map(RuleResponse::of),

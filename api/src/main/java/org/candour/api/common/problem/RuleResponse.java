@@ -27,10 +27,10 @@ public record RuleResponse(
     Cites cites = new Cites(rule.cites().document(), rule.cites().section());
     return new RuleResponse(
         rule.id(),
-        rule.says(),
+        rule.text(),
         rule.level(),
         cites,
         rule.assumed(),
-        rule.setAside().map(who -> List.copyOf(who.posts().values())));
+        rule.setAside().map(authority -> List.copyOf(authority.posts().values())));
   }
 }

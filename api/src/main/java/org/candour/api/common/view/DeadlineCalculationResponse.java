@@ -36,9 +36,9 @@ public record DeadlineCalculationResponse(
 
   public static DeadlineCalculationResponse of(DeadlineCalculation counted) {
     return new DeadlineCalculationResponse(
-        counted.words(),
+        counted.displayText(),
         counted.anchor(),
-        new RewordedText(counted.limit().words(), OfficeDaysCount.bareWords(counted.limit())),
+        new RewordedText(counted.limit().displayText(), OfficeDaysCount.bareWords(counted.limit())),
         counted.day(),
         counted.tooLateFrom(),
         counted.skipped().stream().map(s -> new Skipped(s.day(), s.why())).toList(),

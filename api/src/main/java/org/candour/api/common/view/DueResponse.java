@@ -46,12 +46,12 @@ public record DueResponse(
         new Owes(due.responsibleParty(), due.owesName()),
         due.target(),
         due.state(),
-        due.saysWithClosure(),
+        due.messageWithClosure(),
         due.day(),
         due.dueBefore(),
         due.calculation().map(DeadlineCalculationResponse::of),
         due.opens().map(DeadlineCalculationResponse::of),
-        due.anchorPlace(),
+        due.anchorSequence(),
         due.extendedFrom(),
         due.unassignedReason());
   }

@@ -20,7 +20,7 @@ public final class FrameworkAnswerParsers {
 
   /** For the questions asked when a person is appointed. */
   public static JsonAnswerParser appointments(Framework framework) {
-    return collect(framework.appointmentAsks().values().stream());
+    return collect(framework.appointmentQuestions().values().stream());
   }
 
   /** For the questions of all reviews and of the case itself. */

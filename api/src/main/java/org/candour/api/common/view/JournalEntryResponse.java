@@ -51,8 +51,8 @@ public record JournalEntryResponse(
       Optional<String> hash) {
     String person = entry.metadata().by().person().value();
     return new JournalEntryResponse(
-        entry.place(),
-        entry.what().getClass(),
+        entry.sequence(),
+        entry.event().getClass(),
         entry.metadata().happened(),
         entry.metadata().recorded(),
         new By(person, Optional.ofNullable(names.get(person)), entry.metadata().by().capacity()),
@@ -64,7 +64,7 @@ public record JournalEntryResponse(
             .map(m -> new MarkResponse(m.kind(), m.rule(), m.says()))
             .toList(),
         criteria(entry),
-        parts(entry.what()),
+        parts(entry.event()),
         previous,
         hash);
   }

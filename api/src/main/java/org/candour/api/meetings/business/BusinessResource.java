@@ -57,7 +57,7 @@ public class BusinessResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response record(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = open().caller().who();
+    TenantUser user = open().caller().user();
     BusinessCommand command = BusinessCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).parse(json);
     json.validate();

@@ -84,7 +84,7 @@ public record BusinessResponse(
             .map(
                 question ->
                     new QuestionResponse(
-                        question.place(),
+                        question.sequence(),
                         question.received(),
                         question.asker(),
                         question.text(),
@@ -109,7 +109,7 @@ public record BusinessResponse(
         item.referredBy(),
         item.carriedFrom(),
         QuorumResponse.of(shown.sitting().quorum().verdict()),
-        shown.sitting().rules().voting().words(),
+        shown.sitting().rules().voting().displayText(),
         shown.sitting().voters().stream()
             .map(
                 voter ->
@@ -123,7 +123,7 @@ public record BusinessResponse(
             .map(
                 outcome ->
                     new OutcomeResponse(
-                        outcome.place(),
+                        outcome.sequence(),
                         outcome.outcome(),
                         item.closed().flatMap(ItemClosed::to),
                         given(outcome.note()))),
@@ -141,7 +141,7 @@ public record BusinessResponse(
 
   private static MotionResponse motion(BusinessView.Motion motion) {
     return new MotionResponse(
-        motion.place(),
+        motion.sequence(),
         motion.wording(),
         motion.carried(),
         motion.effective(),

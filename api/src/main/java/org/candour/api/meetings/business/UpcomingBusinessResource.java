@@ -51,7 +51,7 @@ public class UpcomingBusinessResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(BusinessResource.MAX_BODY_BYTES)
   public Response raise(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = open().caller().who();
+    TenantUser user = open().caller().user();
     BusinessCommand.AddItem command = BusinessCommandParser.addItem(json);
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();

@@ -48,7 +48,7 @@ public class MinutesResource extends AbstractResource {
   @GET
   @Path("minutes")
   public WaitingMinutes waiting() {
-    return MinutesResponse.of(minutesService.waiting(caller().who()));
+    return MinutesResponse.of(minutesService.waiting(caller().user()));
   }
 
   /** Returns the latest version available to the caller. */

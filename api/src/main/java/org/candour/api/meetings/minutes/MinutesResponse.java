@@ -79,7 +79,7 @@ public record MinutesResponse(
             .map(
                 sending ->
                     new SendingResponse(
-                        sending.place(),
+                        sending.sequence(),
                         sending.at(),
                         sending.chair(),
                         sending.confirmed(),
@@ -102,7 +102,7 @@ public record MinutesResponse(
     return new MinutesPartResponse(
         part.id(),
         part.title(),
-        part.says().stream().map(PackResponse::passage).toList(),
+        part.passages().stream().map(PackResponse::passage).toList(),
         part.now().stream().map(PackResponse::passage).toList(),
         part.text(),
         part.versionTag());

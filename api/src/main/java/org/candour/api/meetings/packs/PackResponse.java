@@ -119,8 +119,8 @@ public record PackResponse(
         nonEmpty(part.from()),
         nonEmpty(part.caseReference()),
         part.file().map(FileView::id),
-        part.shown() ? part.place().unfit().map(UnprintableReason::words) : Optional.empty(),
-        nonEmpty(Remark.words(part.place().remarks())),
+        part.shown() ? part.place().unfit().map(UnprintableReason::displayText) : Optional.empty(),
+        nonEmpty(Remark.displayText(part.place().remarks())),
         nonEmpty(part.note()),
         passages(part));
   }

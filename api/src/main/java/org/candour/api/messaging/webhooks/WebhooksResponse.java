@@ -65,7 +65,7 @@ public record WebhooksResponse(
                     new FailedDeliveryResponse(
                         undelivered.change(),
                         undelivered.server(),
-                        undelivered.says(),
+                        undelivered.message(),
                         undelivered.reference(),
                         undelivered.why(),
                         undelivered.since(),

@@ -110,7 +110,7 @@ public class SandboxResource extends AbstractResource {
 
   private SandboxState requireOpenSandbox() {
     return sandboxing
-        .of(caller().who().partnership())
+        .of(caller().user().partnership())
         .flatMap(sandboxRow -> sandboxing.enter(sandboxRow.sandbox(), account()))
         .orElseThrow(ProblemException::notFound);
   }

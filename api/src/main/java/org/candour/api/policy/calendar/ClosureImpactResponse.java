@@ -53,7 +53,7 @@ public record ClosureImpactResponse(
           next.step(),
           first.dueBefore().orElseThrow(),
           next.dueBefore().orElseThrow(),
-          misplaced.steps().says());
+          misplaced.steps().message());
     }
   }
 

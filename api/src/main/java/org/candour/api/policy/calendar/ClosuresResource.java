@@ -74,9 +74,9 @@ public class ClosuresResource extends AbstractResource {
   @GET
   @Path("{place}/preview")
   @RateLimited(RateLimit.COMPARISON)
-  public ClosureImpactResponse previewExisting(@PathParam("place") long place) {
+  public ClosureImpactResponse previewExisting(@PathParam("place") long sequence) {
     return closureService
-        .forecastImpact(user(), place)
+        .forecastImpact(user(), sequence)
         .map(ClosureImpactResponse::of)
         .orElseThrow(ProblemException::notFound);
   }
@@ -88,8 +88,8 @@ public class ClosuresResource extends AbstractResource {
   @MaxBodySize(NARRATIVES)
   @RateLimited(RateLimit.COMPARISON)
   public Response withdraw(
-      @PathParam("place") long place, JsonRequest json, @Context HttpHeaders headers) {
-    return execute(new CalendarCommand.OpenDays(place, json.narrative("reason")), json, headers);
+      @PathParam("place") long sequence, JsonRequest json, @Context HttpHeaders headers) {
+    return execute(new CalendarCommand.OpenDays(sequence, json.narrative("reason")), json, headers);
   }
 
   /**
@@ -101,10 +101,10 @@ public class ClosuresResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(NARRATIVES)
   public Response answerPending(
-      @PathParam("place") long place, JsonRequest json, @Context HttpHeaders headers) {
+      @PathParam("place") long sequence, JsonRequest json, @Context HttpHeaders headers) {
     return execute(
         new CalendarCommand.AnswerDays(
-            place, json.flag("agrees"), json.optionalNarrative("reason")),
+            sequence, json.flag("agrees"), json.optionalNarrative("reason")),
         json,
         headers);
   }

@@ -38,13 +38,13 @@ public record ClosuresResponse(
       Optional<Long> asked) {
     static ClosureResponse of(Closure closure) {
       return new ClosureResponse(
-          closure.place(),
+          closure.sequence(),
           closure.from(),
           closure.until(),
           closure.name(),
           closure.state(),
           closure.entry().metadata().recorded(),
-          closure.asked().map(entry -> entry.place()));
+          closure.asked().map(entry -> entry.sequence()));
     }
   }
 

@@ -30,7 +30,7 @@ public class ExportResource extends AbstractResource {
   @Path("{reference}/export")
   @RateLimited(RateLimit.EXPORT)
   public Response export() {
-    return file(exports.ofCase(caller().who(), reference));
+    return file(exports.ofCase(caller().user(), reference));
   }
 
   /** Exports the proof of the decision recorded in an entry. */
@@ -41,7 +41,7 @@ public class ExportResource extends AbstractResource {
     if (!place.matches("[1-9][0-9]{0,8}")) {
       throw ProblemException.notFound();
     }
-    return file(exports.ofDecision(caller().who(), reference, Long.parseLong(place)));
+    return file(exports.ofDecision(caller().user(), reference, Long.parseLong(place)));
   }
 
   private static Response file(Optional<CaseExportService.Download> file) {

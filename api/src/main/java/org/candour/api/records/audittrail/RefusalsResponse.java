@@ -50,7 +50,7 @@ public record RefusalsResponse(List<Row> refusals, int page, int pages, long tot
         view.wanted(),
         view.reference(),
         view.meeting().map(m -> new Meeting(m.body(), m.meeting())),
-        view.rules().stream().map(r -> new Broken(r.id(), r.stated().map(Rule::says))).toList(),
+        view.rules().stream().map(r -> new Broken(r.id(), r.stated().map(Rule::text))).toList(),
         view.stale());
   }
 }

@@ -31,7 +31,7 @@ public class TreeHeadsResource extends AbstractResource {
   public Heads after(@QueryParam("after") @Nullable String after) {
     long counter = QueryParams.nonNegative("after", after);
     return new Heads(
-        heads.after(caller().who().partnership(), counter).stream().map(Head::of).toList());
+        heads.after(caller().user().partnership(), counter).stream().map(Head::of).toList());
   }
 
   public record Heads(List<Head> heads) implements JsonResponse {}

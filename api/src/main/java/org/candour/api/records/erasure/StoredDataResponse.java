@@ -53,7 +53,7 @@ public record StoredDataResponse(
             .map(
                 item ->
                     new ItemResponse(
-                        item.id(), item.place(), item.label(), item.detail(), item.hidden()))
+                        item.id(), item.sequence(), item.label(), item.detail(), item.hidden()))
             .toList();
     return new StoredDataResponse(data.title(), items, impact.map(ImpactResponse::of));
   }

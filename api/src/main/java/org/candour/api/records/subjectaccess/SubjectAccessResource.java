@@ -111,7 +111,7 @@ public class SubjectAccessResource extends AbstractResource {
   }
 
   private TenantUser businessUnit() {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     if (!subjectAccessService.isAllowed(user)) {
       throw ProblemException.notFound();
     }

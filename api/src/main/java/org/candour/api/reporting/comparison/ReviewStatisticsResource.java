@@ -33,6 +33,6 @@ public class ReviewStatisticsResource extends AbstractResource {
     return ReviewStatisticsResponse.of(
         period.from(),
         period.to(),
-        scrutiny.reviews(caller().who(), period).orElseThrow(ProblemException::notFound));
+        scrutiny.reviews(caller().user(), period).orElseThrow(ProblemException::notFound));
   }
 }

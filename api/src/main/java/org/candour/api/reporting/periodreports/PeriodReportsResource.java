@@ -56,7 +56,7 @@ public class PeriodReportsResource extends AbstractResource {
 
   @GET
   public PeriodReportsResponse list() {
-    return PeriodReportsResponse.of(periodReportService.list(caller().who()));
+    return PeriodReportsResponse.of(periodReportService.list(caller().user()));
   }
 
   @GET
@@ -93,7 +93,7 @@ public class PeriodReportsResource extends AbstractResource {
       @PathParam("period") String period,
       JsonRequest json,
       @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     PeriodReportCommand command = PeriodReportCommandParser.read(json);
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();
@@ -111,7 +111,7 @@ public class PeriodReportsResource extends AbstractResource {
       @QueryParam("matchReason") @Nullable String matchReason) {
     return RESPONSES.toResponse(
         periodReportService.send(
-            caller().who(),
+            caller().user(),
             new ReportKey(type, period),
             attachments,
             new CommandOptionsParser(headers).sharingFile(matchReason)));

@@ -64,7 +64,7 @@ public record ActionResponse(
     return new ActionResponse(
         view.reference(),
         action.action(),
-        action.what(),
+        action.description(),
         view.recommendation(),
         action.review(),
         action.agency(),
@@ -74,11 +74,11 @@ public record ActionResponse(
         action.state(),
         view.reports(),
         view.evidence(),
-        action.said().stream()
+        action.updates().stream()
             .map(
                 update ->
                     new ActionUpdateResponse(
-                        update.place(),
+                        update.sequence(),
                         update.when(),
                         view.name(update.by()),
                         update.came(),
@@ -92,7 +92,7 @@ public record ActionResponse(
             .map(
                 check ->
                     new ImpactCheckResponse(
-                        check.place(), check.when(), check.result(), check.evidence()))
+                        check.sequence(), check.when(), check.result(), check.evidence()))
             .toList(),
         view.type().map(Option::id),
         action.acceptedAt().isPresent());

@@ -41,7 +41,7 @@ public class ActionsResource extends AbstractResource {
     }
     return ActionsResponse.of(
         actionService.list(
-            caller().who(),
+            caller().user(),
             new ActionSearchCriteria(agency, type, WHICH.get(which), text),
             QueryParams.page(page)));
   }

@@ -51,7 +51,7 @@ public class CommissionResource extends AbstractResource {
     CommissionView view = view();
     Map<String, List<Field>> questions =
         view.reviews().stream()
-            .flatMap(review -> review.step().asks().stream())
+            .flatMap(review -> review.step().questions().stream())
             .map(PathwayQuestion::field)
             .collect(Collectors.groupingBy(Field::id));
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
@@ -60,7 +60,7 @@ public class CommissionResource extends AbstractResource {
     CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
-        commissionService.execute(view.caseView().caller().who(), reference, command, options),
+        commissionService.execute(view.caseView().caller().user(), reference, command, options),
         Response.Status.OK,
         CommissionResponse::of);
   }

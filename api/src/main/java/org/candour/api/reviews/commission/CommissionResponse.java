@@ -118,7 +118,7 @@ public record CommissionResponse(
                 .answer(criterion)
                 .ifPresent(value -> answers.put(criterion.field().id(), value)));
     return new CandidateResponse(
-        candidate.place(),
+        candidate.sequence(),
         candidate.name(),
         candidate.address(),
         candidate.quote().toPlainString(),
@@ -154,7 +154,7 @@ public record CommissionResponse(
             .map(
                 line ->
                     new CostResponse(
-                        line.place(),
+                        line.sequence(),
                         line.day(),
                         line.cost().costKind(),
                         pounds(line.cost().pence()),

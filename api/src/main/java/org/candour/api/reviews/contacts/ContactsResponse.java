@@ -71,10 +71,10 @@ public record ContactsResponse(
                     new PromiseResponse(
                         promise.id(),
                         promise.member(),
-                        promise.text().words(),
+                        promise.text().displayText(),
                         promise.by(),
                         promise.isOpen(),
-                        promise.outcome().map(Value::words)))
+                        promise.outcome().map(Value::displayText)))
             .toList(),
         view.datesAhead().stream()
             .map(date -> new DateResponse(date.day(), date.description()))
@@ -95,7 +95,7 @@ public record ContactsResponse(
                         .map(
                             value ->
                                 new FactResponse(
-                                    field.id(), field.label(), value, field.words(value))))
+                                    field.id(), field.label(), value, field.displayText(value))))
             .toList(),
         view.owedTo(person).stream()
             .map(
@@ -110,14 +110,14 @@ public record ContactsResponse(
   }
 
   private static LogResponse contact(KnownEntry known) {
-    Optional<ReviewStepKey> step = ReviewStepKey.from(known.what());
-    Map<String, Value> answers = known.what().answers();
+    Optional<ReviewStepKey> step = ReviewStepKey.from(known.event());
+    Map<String, Value> answers = known.event().answers();
     return new LogResponse(
-        known.place(),
+        known.sequence(),
         known.happened(),
         step.map(ReviewStepKey::review),
         step.map(ReviewStepKey::step),
-        Optional.ofNullable(answers.get(ContactFields.OUTCOME)).map(Value::words),
-        Optional.ofNullable(answers.get(ContactFields.NOTE)).map(Value::words));
+        Optional.ofNullable(answers.get(ContactFields.OUTCOME)).map(Value::displayText),
+        Optional.ofNullable(answers.get(ContactFields.NOTE)).map(Value::displayText));
   }
 }

@@ -18,6 +18,6 @@ public class CommentTasksResource extends AbstractResource {
 
   @GET
   public CommentTasksResponse list() {
-    return CommentTasksResponse.of(documentService.tasks(caller().who()));
+    return CommentTasksResponse.of(documentService.tasks(caller().user()));
   }
 }

@@ -51,7 +51,7 @@ public class ReviewDocumentsResource extends AbstractResource {
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(
       @PathParam("document") String document, JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     CommentCommand command = CommentCommandParser.read(json, review, document);
     CommandOptions options = new CommandOptionsParser(headers).sharing(json);
     json.validate();

@@ -95,7 +95,7 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
         version.agency(),
         shown.status(),
         version.file().id(),
-        version.place(),
+        version.sequence(),
         ifAny(version.fileName()),
         ifAny(version.sha256()),
         shown.by(),
@@ -115,7 +115,7 @@ public record ReviewDocumentsResponse(List<DocumentResponse> documents) implemen
   private static CommentResponse of(
       DocumentsView all, DocumentView view, Comments.Comment comment) {
     return new CommentResponse(
-        comment.entry().place(),
+        comment.entry().sequence(),
         comment.event().version(),
         view.isOnReplacedVersion(comment),
         all.author(comment.entry()),

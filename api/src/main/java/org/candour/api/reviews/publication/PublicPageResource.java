@@ -35,7 +35,7 @@ public class PublicPageResource extends AbstractResource {
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
   public Response turn(JsonRequest json) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     boolean on = json.oneOf("turn", Map.of("on", true, "off", false), false);
     json.validate();
     return OutcomeResponses.withoutETag(

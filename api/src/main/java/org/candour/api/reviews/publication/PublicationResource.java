@@ -52,7 +52,7 @@ public class PublicationResource extends AbstractResource {
     CommandOptions options = new CommandOptionsParser(headers).parse(json).withoutGaps();
     json.validate();
     return OutcomeResponses.withoutETag(
-        publications.execute(caller.who(), reference, command, options),
+        publications.execute(caller.user(), reference, command, options),
         Response.Status.OK,
         PublicationResponse::of);
   }

@@ -63,7 +63,7 @@ public record PublicationResponse(
               .map(
                   file ->
                       new FileResponse(
-                          file.file().place(), file.file().name(), file.label(), file.version()))
+                          file.file().sequence(), file.file().name(), file.label(), file.version()))
               .toList(),
           status
               .draft()
@@ -79,7 +79,7 @@ public record PublicationResponse(
                           draft.editionNote(),
                           draft.themes(),
                           draft.otherNames())),
-          release.problems().stream().map(Reason::says).toList(),
+          release.problems().stream().map(Reason::message).toList(),
           release.search().map(search -> search.parts().stream().map(SearchResponse::of).toList()),
           release
               .search()

@@ -45,7 +45,7 @@ public class LetterheadResource extends AbstractResource {
   @MaxBodySize(MAX_BODY_BYTES)
   @Heavy
   public Response save(JsonRequest json) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     LetterheadService.Update update =
         new LetterheadService.Update(
             json.optionalNarrative("address").orElse(""),

@@ -56,7 +56,7 @@ public class ReportResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @MaxBodySize(MAX_BODY_BYTES)
   public Response write(JsonRequest json, @Context HttpHeaders headers) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     ReportCommand command = ReportCommandParser.read(json, review);
     CommandOptions options = new CommandOptionsParser(headers).idempotencyKeyOnly();
     json.validate();

@@ -19,6 +19,6 @@ public class ReportTasksResource extends AbstractResource {
 
   @GET
   public ReportTasksResponse list() {
-    return ReportTasksResponse.of(reportService.tasks(caller().who()));
+    return ReportTasksResponse.of(reportService.tasks(caller().user()));
   }
 }

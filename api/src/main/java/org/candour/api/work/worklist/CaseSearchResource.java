@@ -27,7 +27,7 @@ public class CaseSearchResource extends AbstractResource {
   @Consumes(MediaType.APPLICATION_JSON)
   @RateLimited(RateLimit.COMPARISON)
   public CaseSearchResponse find(JsonRequest json) {
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     String text = json.text("text");
     int page = json.optionalNumber("page").orElse(1);
     json.validate();

@@ -94,7 +94,7 @@ public class SpreadsheetsResource extends AbstractResource {
   }
 
   private TenantUser tenantUser() {
-    return caller().who();
+    return caller().user();
   }
 
   private static <E extends Enum<E>> E parseEnum(String name, String given, Class<E> type) {

@@ -32,7 +32,7 @@ public class WorkListResource extends AbstractResource {
       @QueryParam("page") @Nullable String page) {
     boolean mineOnly = QueryParams.flag("mine", mineParam);
     boolean isCapped = QueryParams.flag("capped", capped);
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     int number = QueryParams.page(page);
     List<ListRows.OpenTask> undated =
         number == 1 ? listService.undatedTasks(user, mineOnly) : List.of();

@@ -93,7 +93,7 @@ public record WorkListResponse(
         work.meetings().stream().map(MeetingRowResponse::of).toList(),
         work.requests().stream().map(r -> new Request(r.reference(), r.name(), r.asked())).toList(),
         work.toConfirm().stream()
-            .map(r -> new ToConfirm(r.reference(), r.place(), r.recorded(), r.waits()))
+            .map(r -> new ToConfirm(r.reference(), r.sequence(), r.recorded(), r.waits()))
             .toList());
   }
 }

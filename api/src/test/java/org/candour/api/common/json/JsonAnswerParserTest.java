@@ -135,7 +135,7 @@ class JsonAnswerParserTest {
           invalid
               .reasons()
               .get(0)
-              .says()
+              .message()
               .contains("must be a list of entries, each with: name, born."),
           invalid.reasons().toString());
     }

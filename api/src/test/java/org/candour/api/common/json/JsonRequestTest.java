@@ -283,7 +283,7 @@ class JsonRequestTest {
 
   private static List<String> errors(JsonRequest json) {
     return assertThrows(InvalidRequestException.class, json::validate).reasons().stream()
-        .map(r -> r.field().orElse("") + ": " + r.says() + " " + r.remedy().orElse(""))
+        .map(r -> r.field().orElse("") + ": " + r.message() + " " + r.remedy().orElse(""))
         .toList();
   }
 }

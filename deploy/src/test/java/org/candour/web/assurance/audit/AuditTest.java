@@ -367,7 +367,7 @@ class AuditTest {
                 audit,
                 new AuditCommand.RaiseAuditConcern(
                     "education", FIRST, "Not seen for a month.", "", Optional.empty())));
-    long concern = raised.audit().concerns().get(0).place();
+    long concern = raised.audit().concerns().get(0).sequence();
 
     List<OutboxRow> mail =
         installation
@@ -549,10 +549,10 @@ class AuditTest {
     String audit = sentToSchoolsAndPolice();
     JournalEntry added =
         view(UNIT, audit).caseView().history().stream()
-            .filter(entry -> entry.what() instanceof AuditEvent.AuditSubjectRecorded)
+            .filter(entry -> entry.event() instanceof AuditEvent.AuditSubjectRecorded)
             .findFirst()
             .orElseThrow();
-    assertThat(added.what().answers().values())
+    assertThat(added.event().answers().values())
         .hasSize(2)
         .allMatch(Value.Personal.class::isInstance);
 
@@ -563,7 +563,7 @@ class AuditTest {
                 UNIT,
                 audit,
                 new ErasureCommand.Erase(
-                    List.of(new ErasureCommand.Erase.Answer(added.place(), AuditFields.NAME)),
+                    List.of(new ErasureCommand.Erase.Answer(added.sequence(), AuditFields.NAME)),
                     "Asked to."),
                 NOW));
 
@@ -806,7 +806,7 @@ class AuditTest {
   private static String refusal(Outcome<?> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Refused.class);
     return ((Outcome.Refused<?>) outcome)
-        .reasons().stream().map(Reason::says).collect(Collectors.joining(" "));
+        .reasons().stream().map(Reason::message).collect(Collectors.joining(" "));
   }
 
   private static TenantUser user(String partnership, String person) {

@@ -2,7 +2,7 @@ package org.candour.web.assurance.learning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.candour.deploy.demo.LearningFixture.REVIEW;
-import static org.candour.deploy.demo.LearningFixture.who;
+import static org.candour.deploy.demo.LearningFixture.user;
 import static org.candour.deploy.publication.PublishingCase.done;
 
 import java.util.List;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @DisplayName("The learning pages, with Dudley's demo data")
 class LearningPagesTest {
   private static final TemplateRenderer TEMPLATES = new TemplateRenderer();
-  private static final TenantUser MANAGER = who("dudley", "angela-dunn");
+  private static final TenantUser MANAGER = user("dudley", "angela-dunn");
 
   private static LearningFixture fixture;
   private static Casework casework;
@@ -171,7 +171,7 @@ class LearningPagesTest {
 
   @Test
   void an_agency_sees_shared_findings_and_its_own_invitation_but_no_case() {
-    TenantUser school = who("dudley", "peter-lowe");
+    TenantUser school = user("dudley", "peter-lowe");
     LearningLibrary.Filter filter =
         new LearningLibrary.Filter("self-neglect", Optional.empty(), "");
     LearningLibrary library = casework.learning().library(school, filter, 1).orElseThrow();

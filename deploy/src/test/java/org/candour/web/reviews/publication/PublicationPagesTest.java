@@ -133,7 +133,7 @@ class PublicationPagesTest {
             render(
                 "publications.vm",
                 PublicationsPage.of(
-                    review.publicPage.settings(review.who("mo")).orElseThrow(), List.of())))
+                    review.publicPage.settings(review.user("mo")).orElseThrow(), List.of())))
         .contains("Turn on the public page", review.reference);
   }
 

@@ -45,7 +45,7 @@ class SentBackDraftTest {
   }
 
   private static CaseView view(PublishingCase review) {
-    return review.casework.cases().view(review.who("mo"), review.reference).orElseThrow();
+    return review.casework.cases().view(review.user("mo"), review.reference).orElseThrow();
   }
 
   private static String notices(PublishingCase review) {

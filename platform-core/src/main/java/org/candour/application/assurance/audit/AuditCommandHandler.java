@@ -188,7 +188,7 @@ record AuditCommandHandler(
               Optional.empty(),
               Map.of()));
     }
-    CommandOptions options = context.terms().withNamesChecked(namesChecked).forFollowUp();
+    CommandOptions options = context.options().withNamesChecked(namesChecked).forFollowUp();
     if (context.caller().inBusinessUnit()) {
       options = options.reportedAt(new AtInstant(context.now()));
     }

@@ -58,7 +58,8 @@ record AuditForms(RequestContext request, AuditView view) {
           .of(request.partnership(), key(agency.id()))
           .forEach(
               row ->
-                  draft.put(row.field(), JournalFormat.readValue(row.content().array()).words()));
+                  draft.put(
+                      row.field(), JournalFormat.readValue(row.content().array()).displayText()));
     }
     Map<String, AuditAnswer> answers = new LinkedHashMap<>();
     boolean changed = false;

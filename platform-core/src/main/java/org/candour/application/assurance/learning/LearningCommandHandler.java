@@ -85,9 +85,9 @@ record LearningCommandHandler(
         command instanceof LearningCommand.RecordFinding finding
             && !finding.shared()
             && opened.assessment().matter().isEmpty();
-    return staysInCase && command.namesChecked() && context.terms().matchReason().isEmpty()
+    return staysInCase && command.namesChecked() && context.options().matchReason().isEmpty()
         ? new CommandContext(
-            context.request(), context.terms().confirmingMatches("It is not shared."))
+            context.request(), context.options().confirmingMatches("It is not shared."))
         : context.withNamesChecked(command.namesChecked());
   }
 
@@ -199,7 +199,7 @@ record LearningCommandHandler(
                   text(participant.email()),
                   LearningEvent.MANAGER_EMAIL,
                   text(participant.managerEmail())));
-      answers.values().removeIf(value -> value.words().isEmpty());
+      answers.values().removeIf(value -> value.displayText().isEmpty());
       events.add(new LearningEvent.ParticipantAdded(command.review(), answers));
     }
     return events;
@@ -299,7 +299,7 @@ record LearningCommandHandler(
     Authority authority =
         Authority.at(context.now(), context.data().history(), context.data().appointments());
     Framework version = context.data().history().version(review.version()).orElseThrow();
-    CommandOptions options = context.terms();
+    CommandOptions options = context.options();
     if (options.basis() != EntryBasis.ACT
         || !context.caller().inBusinessUnit()
         || step.step()

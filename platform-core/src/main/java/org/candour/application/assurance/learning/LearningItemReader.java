@@ -114,16 +114,16 @@ record LearningItemReader(RequestContext request) {
               responses(plan, finding.filed().addressedBy()),
               actions(plan, finding.filed().addressedBy())));
     }
-    Set<Long> places = visible.stream().map(JournalEntry::place).collect(Collectors.toSet());
+    Set<Long> sequences = visible.stream().map(JournalEntry::sequence).collect(Collectors.toSet());
     for (ActionPlan.Recommendation made : plan.recommendations()) {
       List<String> id = List.of(made.recommendation());
-      if (places.contains(made.place())) {
+      if (sequences.contains(made.sequence())) {
         items.add(
             new LearningItem(
                 made.recommendation(),
                 true,
                 text(Optional.of(made.text())),
-                journal.dayOf(made.place()),
+                journal.dayOf(made.sequence()),
                 journal.themesOf(made.recommendation()),
                 false,
                 false,
@@ -193,9 +193,9 @@ record LearningItemReader(RequestContext request) {
         .map(
             action ->
                 new LearningItem.Action(
-                    action.what().words(),
+                    action.description().displayText(),
                     agency(action.agency()),
-                    action.state().words(),
+                    action.state().displayText(),
                     text(action.outcome().or(action::progress).flatMap(ActionStatus.Update::text)),
                     action.latestCheck().map(ActionImpact.Check::result),
                     text(action.latestCheck().map(ActionImpact.Check::evidence))))
@@ -264,6 +264,10 @@ record LearningItemReader(RequestContext request) {
   }
 
   private static String text(Optional<Value> value) {
-    return value.map(Value::open).filter(Value.Text.class::isInstance).map(Value::words).orElse("");
+    return value
+        .map(Value::open)
+        .filter(Value.Text.class::isInstance)
+        .map(Value::displayText)
+        .orElse("");
   }
 }

@@ -74,7 +74,7 @@ record SurveyScheduler(CommandRunner runner, QueryRunner queries, CaseFollowUp f
         .filter(Course::isCourse)
         .map(ReviewType::id)
         .distinct()
-        .flatMap(type -> matters.ofType(context.p(), type).stream())
+        .flatMap(type -> matters.ofType(context.partnership(), type).stream())
         .filter(
             row ->
                 row.status().equals("open") || !LondonTime.dayOf(row.updatedAt()).isBefore(settled))

@@ -103,7 +103,7 @@ public record AuditSampler(RequestContext request) {
     SampleDisclosurePolicy figures = disclosurePolicy();
     List<SampleView.Row> rows = new ArrayList<>();
     for (JournalEntry entry : journal()) {
-      if (entry.what() instanceof SampleDrawn sampleDrawn) {
+      if (entry.event() instanceof SampleDrawn sampleDrawn) {
         rows.add(0, row(entry, sampleDrawn, figures.isDisclosed(entry)));
       }
     }
@@ -118,10 +118,10 @@ public record AuditSampler(RequestContext request) {
   }
 
   /** Returns the sample at a sequence number of the journal. */
-  Optional<SampleView> at(long place) {
+  Optional<SampleView> at(long sequence) {
     return isVisibleToCaller()
         ? journal().stream()
-            .filter(e -> e.place() == place && e.what() instanceof SampleDrawn)
+            .filter(e -> e.sequence() == sequence && e.event() instanceof SampleDrawn)
             .findFirst()
             .map(this::view)
         : Optional.empty();
@@ -129,7 +129,7 @@ public record AuditSampler(RequestContext request) {
 
   /** Builds the view of a sample and records the read in the access log of each case shown. */
   SampleView view(JournalEntry entry) {
-    SampleDrawn sampleDrawn = (SampleDrawn) entry.what();
+    SampleDrawn sampleDrawn = (SampleDrawn) entry.event();
     Map<String, CaseRow> rows =
         sampleDrawn.drawn().stream()
             .flatMap(r -> request.tx().cases().byReference(partnership(), r).stream())
@@ -178,7 +178,7 @@ public record AuditSampler(RequestContext request) {
   private SampleView.Row row(JournalEntry entry, SampleDrawn sampleDrawn, boolean disclosed) {
     Actor by = entry.metadata().by();
     return new SampleView.Row(
-        entry.place(),
+        entry.sequence(),
         request.data().names().getOrDefault(by.person().value(), "A former user"),
         by.capacity(),
         entry.metadata().recorded(),
@@ -239,7 +239,7 @@ public record AuditSampler(RequestContext request) {
     return journal.stream()
         .map(
             e ->
-                e.what() instanceof SampleDrawn sampleDrawn
+                e.event() instanceof SampleDrawn sampleDrawn
                         && !(isVisibleToCaller() && figures.isDisclosed(e))
                     ? redact(e, sampleDrawn)
                     : e)
@@ -263,7 +263,7 @@ public record AuditSampler(RequestContext request) {
             : Set.of();
     return new JournalEntry(
         entry.subject(),
-        entry.place(),
+        entry.sequence(),
         entry.metadata(),
         sampleDrawn.withholding(sampleDrawn.drawn().stream().filter(open::contains).toList()),
         entry.verdict());

@@ -79,12 +79,12 @@ record DiaryHandler(CommandContext context) {
     MatterFollowUp.after(context, updated.row(), updated.assessment());
   }
 
-  private JournalEvent removal(long place) {
-    if (ownEntries(context.request()).stream().noneMatch(entry -> entry.place() == place)) {
+  private JournalEvent removal(long sequence) {
+    if (ownEntries(context.request()).stream().noneMatch(entry -> entry.sequence() == sequence)) {
       throw ScrutinyAuditCommandHandler.refusal(
           Reason.integrity("replaces", "That entry is no longer in your diary."));
     }
-    return new ScrutinyAuditEvent.DiaryEntryRemoved(place);
+    return new ScrutinyAuditEvent.DiaryEntryRemoved(sequence);
   }
 
   private JournalEvent addition(ScrutinyAuditCommand.SaveDiaryEntry command) {

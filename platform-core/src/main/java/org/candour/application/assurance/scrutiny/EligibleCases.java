@@ -27,7 +27,7 @@ public record EligibleCases(SamplingFrame frame, int count, long auditedBefore) 
   }
 
   /** Says so in a sentence or two. */
-  public String words() {
+  public String displayText() {
     return "You can sample from "
         + frame.decided(count)
         + "."

@@ -29,7 +29,7 @@ public record SampleView(
   /**
    * A sample in a list.
    *
-   * @param place the sequence number of its entry in the partnership's journal, which identifies
+   * @param sequence the sequence number of its entry in the partnership's journal, which identifies
    *     the sample
    * @param by the name of the user who drew it
    * @param capacity that user's role at the time, as text
@@ -38,7 +38,7 @@ public record SampleView(
    * @param population the number of cases available to draw from
    */
   public record Row(
-      long place,
+      long sequence,
       String by,
       String capacity,
       Instant at,

@@ -62,7 +62,7 @@ record SampledCase(
     return loaded.journal().entries().stream()
         .anyMatch(
             entry ->
-                entry.what() instanceof ScrutinyAuditEvent.WorksheetFiled
+                entry.event() instanceof ScrutinyAuditEvent.WorksheetFiled
                     && entry.metadata().by().person().equals(request.person()));
   }
 
@@ -83,15 +83,16 @@ record SampledCase(
   }
 
   Optional<String> ownOption() {
-    return Optional.ofNullable(ownDecision().get(ScrutinyAuditEvent.OWN_OPTION)).map(Value::words);
+    return Optional.ofNullable(ownDecision().get(ScrutinyAuditEvent.OWN_OPTION))
+        .map(Value::displayText);
   }
 
   private Map<String, Value> latest(Predicate<JournalEvent> wanted) {
     Map<String, Value> answers = new HashMap<>();
     for (JournalEntry entry : loaded.journal().entries()) {
-      if (wanted.test(entry.what()) && entry.metadata().by().person().equals(request.person())) {
+      if (wanted.test(entry.event()) && entry.metadata().by().person().equals(request.person())) {
         answers.clear();
-        entry.what().answers().forEach((id, value) -> answers.put(id, value.open()));
+        entry.event().answers().forEach((id, value) -> answers.put(id, value.open()));
       }
     }
     answers.values().removeIf(Value.Erased.class::isInstance);
@@ -126,11 +127,11 @@ record SampledCase(
   /** Whether the auditor wrote in the review or attended one of its decisions. */
   boolean tookPart() {
     return loaded.journal().entries().stream()
-        .filter(entry -> !(entry.what() instanceof ScrutinyAuditEvent))
+        .filter(entry -> !(entry.event() instanceof ScrutinyAuditEvent))
         .anyMatch(
             entry ->
                 entry.metadata().by().person().equals(request.person())
-                    || entry.what().basedOnSitting().stream()
+                    || entry.event().basedOnSitting().stream()
                         .flatMap(sitting -> sitting.present().stream())
                         .anyMatch(attendee -> attendee.person().equals(request.person())));
   }

@@ -74,7 +74,7 @@ record ScrutinyAudit(
 
   private Optional<JournalEntry> latest(Class<? extends ScrutinyAuditEvent> kind) {
     return opened.journal().entries().stream()
-        .filter(entry -> kind.isInstance(entry.what()))
+        .filter(entry -> kind.isInstance(entry.event()))
         .reduce((earlier, later) -> later);
   }
 
@@ -98,7 +98,7 @@ record ScrutinyAudit(
             entry ->
                 entry.metadata().by().person().equals(request.person())
                     && holdsPost(request.person()))
-        .map(entry -> (ScrutinyAuditEvent.ScrutinySampleTaken) entry.what());
+        .map(entry -> (ScrutinyAuditEvent.ScrutinySampleTaken) entry.event());
   }
 
   private boolean isAbandoned() {
@@ -166,7 +166,7 @@ record ScrutinyAudit(
         submission().map(entry -> entry.metadata().happened().day()),
         review.type().steps().stream()
             .filter(step -> step.items().fills(StepItems.Makes.ACTIONS))
-            .map(step -> step.owner().said())
+            .map(step -> step.owner().displayText())
             .findFirst()
             .orElse("the partnership"),
         recommendations(),
@@ -193,7 +193,7 @@ record ScrutinyAudit(
     Optional<JournalEntry> draft =
         latest(ScrutinyAuditEvent.ScrutinyReportDrafted.class)
             .filter(entry -> entry.metadata().by().person().equals(request.person()));
-    Map<String, Value> answers = draft.map(entry -> entry.what().answers()).orElse(Map.of());
+    Map<String, Value> answers = draft.map(entry -> entry.event().answers()).orElse(Map.of());
     return new ScrutinyAuditView.Work(
         sample,
         cases,
@@ -205,7 +205,7 @@ record ScrutinyAudit(
             .mapToObj(number -> text(answers, ScrutinyAuditEvent.RECOMMENDATION + number))
             .filter(text -> !text.isEmpty())
             .toList(),
-        draft.map(JournalEntry::place).orElse(0L));
+        draft.map(JournalEntry::sequence).orElse(0L));
   }
 
   /** Returns an answer's text, or an empty string if it is missing or erased. */
@@ -233,7 +233,7 @@ record ScrutinyAudit(
                 new ScrutinyAuditView.Recommendation(
                     reference(),
                     made,
-                    recommendation.text().words(),
+                    recommendation.text().displayText(),
                     answer(recommendation, plan),
                     plan.actionsFor(Optional.of(recommendation.recommendation())).stream()
                         .map(this::describe)
@@ -247,7 +247,7 @@ record ScrutinyAudit(
         ? Optional.empty()
         : Optional.of(
             plan.response(recommendation).map(response -> response.label()).orElse("Action agreed")
-                + recommendation.reason().map(reason -> ": " + reason.words()).orElse(""));
+                + recommendation.reason().map(reason -> ": " + reason.displayText()).orElse(""));
   }
 
   private String describe(ActionStatus action) {
@@ -258,7 +258,7 @@ record ScrutinyAudit(
             : action.state().waits()
                 ? "awaiting sign-off"
                 : action.state() == ActionStatus.State.GIVEN_UP ? "not completed" : "completed";
-    return action.what().words()
+    return action.description().displayText()
         + " ("
         + FrameworkNames.agency(request.caller().framework(), action.agency())
         + ", "

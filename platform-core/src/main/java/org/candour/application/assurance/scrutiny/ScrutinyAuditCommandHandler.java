@@ -85,7 +85,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
     if (!audit.canSample()) {
       throw refusal(
           Reason.authority(
-              "The sample is chosen once, by " + audit.reportStep().owner().said() + "."));
+              "The sample is chosen once, by " + audit.reportStep().owner().displayText() + "."));
     }
     SamplingFrame frame = command.frame();
     List<Reason> errors =
@@ -274,7 +274,7 @@ record ScrutinyAuditCommandHandler(CommandContext context, ScrutinyAudit audit) 
     String step = audit.reportStep().id();
     long number =
         audit.opened().journal().entries().stream()
-            .filter(entry -> entry.what() instanceof ActionPlanEvent.Recommended)
+            .filter(entry -> entry.event() instanceof ActionPlanEvent.Recommended)
             .count();
     for (String text : work.recommendations()) {
       number++;

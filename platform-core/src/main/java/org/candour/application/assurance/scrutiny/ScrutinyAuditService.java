@@ -174,7 +174,7 @@ public record ScrutinyAuditService(CommandRunner runner, QueryRunner queries) {
                                       .accessLog()
                                       .logFile(
                                           audit.request().caller(),
-                                          found.place(),
+                                          found.sequence(),
                                           sampled.row().id()));
                           return file;
                         }))

@@ -29,7 +29,7 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
       return Optional.of(
           of(
               view,
-              (ScrutinyAuditEvent.ScrutinyReportSubmitted) audit.submission().orElseThrow().what(),
+              (ScrutinyAuditEvent.ScrutinyReportSubmitted) audit.submission().orElseThrow().event(),
               view.recommendations().stream()
                   .map(ScrutinyAuditView.Recommendation::text)
                   .toList()));
@@ -105,7 +105,7 @@ public record ScrutinyReport(ScrutinyAuditView audit, List<Section> sections) {
 
   private static List<Section.Line> paragraphs(JournalEvent report, String key) {
     return Stream.ofNullable(report.answers().get(key))
-        .flatMap(value -> ReportText.paragraphs(value.words()).stream())
+        .flatMap(value -> ReportText.paragraphs(value.displayText()).stream())
         .map(paragraph -> new Section.Line(paragraph.subheading(), paragraph.body()))
         .toList();
   }

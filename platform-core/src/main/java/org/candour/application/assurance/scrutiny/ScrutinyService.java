@@ -60,8 +60,8 @@ public record ScrutinyService(CommandRunner runner, QueryRunner queries) {
    * Returns the sample at a sequence number of the partnership's journal, with the result of
    * repeating the draw. The read is recorded in the access log of each of its cases.
    */
-  public Optional<SampleView> sample(TenantUser user, long place) {
-    return queries.find(user, ReadKind.SAMPLE, request -> new AuditSampler(request).at(place));
+  public Optional<SampleView> sample(TenantUser user, long sequence) {
+    return queries.find(user, ReadKind.SAMPLE, request -> new AuditSampler(request).at(sequence));
   }
 
   /** Draws a sample of cases for an audit and records it in the partnership's journal. */

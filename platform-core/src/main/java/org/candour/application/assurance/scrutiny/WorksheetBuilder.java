@@ -93,10 +93,11 @@ final class WorksheetBuilder {
     Set<Long> withdrawn =
         KnownEntry.upTo(Instant.MAX, view.history()).stream()
             .filter(KnownEntry::withdrawn)
-            .map(KnownEntry::place)
+            .map(KnownEntry::sequence)
             .collect(Collectors.toSet());
     return AttachmentService.files(request, sampled.row().id(), papers).stream()
-        .filter(file -> file.state() == FileView.State.OPENS && !withdrawn.contains(file.place()))
+        .filter(
+            file -> file.state() == FileView.State.OPENS && !withdrawn.contains(file.sequence()))
         .toList();
   }
 
@@ -138,16 +139,16 @@ final class WorksheetBuilder {
                 .toList(),
             "The policy sets no criteria."));
     for (KnownEntry entry : KnownEntry.upTo(Instant.MAX, papers)) {
-      if (entry.isActive() && entry.what() instanceof ReviewEvent.ReviewOpened opened) {
+      if (entry.isActive() && entry.event() instanceof ReviewEvent.ReviewOpened opened) {
         sections.add(
             Section.of(
                 "Referral from "
                     + agency(opened.agency())
                     + ", "
                     + LondonTime.format(entry.happened().day()),
-                answers(review.type().referral().asks(), opened),
+                answers(review.type().referral().questions(), opened),
                 "No further details."));
-      } else if (entry.isActive() && entry.what() instanceof ProgressEvent.StepDone done) {
+      } else if (entry.isActive() && entry.event() instanceof ProgressEvent.StepDone done) {
         review.type().step(done.step()).ifPresent(step -> sections.add(agencyReturn(step, done)));
       }
     }
@@ -161,7 +162,7 @@ final class WorksheetBuilder {
           .filter(option -> done.answer().equals(Optional.of(option.id())))
           .forEach(option -> lines.add(new Section.Line("", option.label())));
     }
-    lines.addAll(answers(step.asks(), done));
+    lines.addAll(answers(step.questions(), done));
     return Section.of(
         agency(done.agency().orElseThrow()) + ": " + step.name(),
         lines,
@@ -187,9 +188,9 @@ final class WorksheetBuilder {
                                 field.label(),
                                 value.open() instanceof Value.Rows rows
                                     ? rows.rows().stream()
-                                        .map(field::words)
+                                        .map(field::displayText)
                                         .collect(Collectors.joining("\n"))
-                                    : field.words(value))))
+                                    : field.displayText(value))))
         .toList();
   }
 
@@ -237,7 +238,7 @@ final class WorksheetBuilder {
   /** An outside body's own step, or the task that records its reply to a notice. */
   private boolean isOutsideFeedback(Step step) {
     return step.owner() instanceof Owner.Outside
-        || (!step.asks().isEmpty()
+        || (!step.questions().isEmpty()
             && step.guard()
                 .prerequisites()
                 .flatMap(after -> review.type().step(after.step()).stream())
@@ -280,11 +281,11 @@ final class WorksheetBuilder {
     List<Section.Line> lines = new ArrayList<>();
     for (StepStatus step : sampled.decision().deliberations()) {
       view.history().stream()
-          .filter(entry -> step.place().equals(Optional.of(entry.place())))
+          .filter(entry -> step.sequence().equals(Optional.of(entry.sequence())))
           .forEach(
               entry ->
                   entry
-                      .what()
+                      .event()
                       .basedOnSitting()
                       .ifPresent(
                           sitting ->
@@ -336,7 +337,7 @@ final class WorksheetBuilder {
             due ->
                 new Section.Line(
                     due.late(request.now()).map(late -> "Late by " + late).orElse("On time"),
-                    due.says()))
+                    due.message()))
         .toList();
   }
 }

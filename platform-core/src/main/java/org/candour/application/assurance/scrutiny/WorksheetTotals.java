@@ -97,7 +97,7 @@ record WorksheetTotals(ScrutinyAudit audit, ScrutinyAuditView.Work work) {
         .map(
             sampled ->
                 Optional.ofNullable(sampled.answers().get(field.id()))
-                    .map(field::words)
+                    .map(field::displayText)
                     .orElse("Not answered"))
         .collect(Collectors.groupingBy(answer -> answer, TreeMap::new, Collectors.counting()))
         .entrySet()

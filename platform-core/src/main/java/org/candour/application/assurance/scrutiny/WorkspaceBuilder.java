@@ -223,7 +223,7 @@ record WorkspaceBuilder(RequestContext request) {
         .map(
             entry ->
                 new ScrutinyWorkspace.DiaryEntry(
-                    entry.place(),
+                    entry.sequence(),
                     entry.event().activity(),
                     entry.event().on(),
                     entry.planned(),
@@ -236,7 +236,7 @@ record WorkspaceBuilder(RequestContext request) {
                         .event()
                         .answers()
                         .getOrDefault(ScrutinyAuditEvent.SUBJECT, new Value.Erased())
-                        .words(),
+                        .displayText(),
                     ScrutinyAudit.text(entry.event().answers(), ScrutinyAuditEvent.NOTES)))
         .sorted(Comparator.comparing(ScrutinyWorkspace.DiaryEntry::on).reversed())
         .toList();

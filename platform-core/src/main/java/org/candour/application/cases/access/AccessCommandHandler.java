@@ -139,7 +139,8 @@ record AccessCommandHandler(CaseCommandHandler cases) {
             managesAccess ? excluded(record) : List.of(),
             managesAccess ? new TreeMap<>(change().data().names()) : Map.of(),
             answers,
-            Engine.jointAccessBody(opened.caseFile(), opened.assessment(), person).map(Owner::said),
+            Engine.jointAccessBody(opened.caseFile(), opened.assessment(), person)
+                .map(Owner::displayText),
             declares,
             JournalWriter.tag(opened.journal().head()).hex()));
   }

@@ -75,14 +75,14 @@ public record CaseChronology(
     boolean complete =
         view.limited().isEmpty() && view.unseen().isEmpty() && view.toDeclare().isEmpty();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, view.history())) {
-      if (known.isActive() && known.what() instanceof ProgressEvent.StepDone done) {
-        complete &= !(view.partly().contains(known.place()) && asksForChronology(view, done));
+      if (known.isActive() && known.event() instanceof ProgressEvent.StepDone done) {
+        complete &= !(view.partly().contains(known.sequence()) && asksForChronology(view, done));
         List<ChronologyEvent> earlier =
             byAgency.computeIfAbsent(done.agency().orElse(""), agency -> new ArrayList<>());
         // An agency may send the same event again in a later review.
         Set<Map<String, Value>> sent =
             earlier.stream().map(ChronologyEvent::cells).collect(Collectors.toSet());
-        view.words().fields(known.entry()).stream()
+        view.formatter().fields(known.entry()).stream()
             .flatMap(field -> eventsIn(view, done, field))
             .filter(event -> !sent.contains(event.cells()))
             .forEach(earlier::add);
@@ -108,7 +108,7 @@ public record CaseChronology(
         .review(done.review())
         .flatMap(review -> review.type().step(done.step()))
         .stream()
-        .flatMap(step -> step.asks().stream())
+        .flatMap(step -> step.questions().stream())
         .anyMatch(question -> isChronology(question.field()));
   }
 

@@ -39,7 +39,7 @@ public record ChronologyEvent(
 
   /** Returns the text of a column, or an empty string. */
   public String text(String column) {
-    return Optional.ofNullable(cells.get(column)).map(Value::words).orElse("");
+    return Optional.ofNullable(cells.get(column)).map(Value::displayText).orElse("");
   }
 
   /** Returns whether the subject was seen, or empty if the agency did not say. */
@@ -75,7 +75,7 @@ public record ChronologyEvent(
     String text =
         cells.values().stream()
             .filter(Value.Text.class::isInstance)
-            .map(cell -> asWords(cell.words().replaceAll("['’]s\\b", "")))
+            .map(cell -> asWords(cell.displayText().replaceAll("['’]s\\b", "")))
             .collect(Collectors.joining());
     return family.members().stream()
         .filter(

@@ -244,7 +244,7 @@ final class GenogramPainter {
     wrap(member.displayName()).forEach(text -> captions.add(new Caption(text, true)));
     String description =
         member.isUnborn() && member.born().isPresent()
-            ? "Due " + member.born().get().words()
+            ? "Due " + member.born().get().displayText()
             : family.relationshipOf(member);
     wrap(description).forEach(text -> captions.add(new Caption(text, false)));
     member

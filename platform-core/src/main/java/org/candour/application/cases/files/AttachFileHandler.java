@@ -31,22 +31,22 @@ import org.candour.engine.Engine;
 record AttachFileHandler(
     CommandRunner runner,
     QueryRunner queries,
-    TenantUser who,
+    TenantUser user,
     AttachmentTarget where,
-    CommandOptions terms) {
+    CommandOptions options) {
   /** A placeholder file, used to check permission before the upload is read. */
   private static final UploadReceiver.ReceivedFile PLACEHOLDER =
       new UploadReceiver.ReceivedFile("", "", "", 0, "", "");
 
   /** Returns whether the attachment would be accepted now. */
   boolean isAllowed(Optional<Long> replaces) {
-    return queries.read(who, request -> isAllowed(request, replaces)).orElse(false);
+    return queries.read(user, request -> isAllowed(request, replaces)).orElse(false);
   }
 
   /** Returns whether the attachment would be accepted, within an existing request. */
   boolean isAllowed(RequestContext request, Optional<Long> replaces) {
     try {
-      validate(new CommandContext(request, terms), PLACEHOLDER, replaces);
+      validate(new CommandContext(request, options), PLACEHOLDER, replaces);
       return !request.caller().closed();
     } catch (RollbackException refused) {
       return false;
@@ -58,7 +58,7 @@ record AttachFileHandler(
     return !(where instanceof AttachmentTarget.InCase target)
         || queries
             .read(
-                who,
+                user,
                 request ->
                     request
                         .open(where.subject())
@@ -82,15 +82,15 @@ record AttachFileHandler(
   Outcome<Optional<Long>> attach(
       UploadReceiver.ReceivedFile taken, Optional<Long> replaces, Optional<String> text) {
     return runner.write(
-        who,
+        user,
         command(taken, replaces),
-        terms,
+        options,
         Optional.of(where.subject()),
         context ->
             new CommandRunner.Written<>(
                 Optional.of(
                     write(
-                        new CommandContext(context.request(), terms, (request, file) -> text),
+                        new CommandContext(context.request(), options, (request, file) -> text),
                         taken,
                         replaces)),
                 where.replyKey()),
@@ -136,10 +136,10 @@ record AttachFileHandler(
       throw new RollbackException(new Outcome.NotFound<>("file"));
     }
     String subject;
-    long place;
+    long sequence;
     if (where instanceof AttachmentTarget.AtMeeting atMeeting) {
       subject = Ids.ofBody(atMeeting.body());
-      place =
+      sequence =
           atMeeting.item().isPresent()
               ? papers(context, atMeeting).attach(context, paper(atMeeting, taken, replaces))
               : MeetingFiles.attach(
@@ -152,15 +152,15 @@ record AttachFileHandler(
           opened.row(),
           opened.journal(),
           List.of(inCase((AttachmentTarget.InCase) where, taken, replaces)));
-      place = opened.journal().entries().size() + 1L;
+      sequence = opened.journal().entries().size() + 1L;
     }
     if (!context
         .tx()
         .repository(FileRepository.class)
-        .attach(context.partnership(), taken.id(), subject, place)) {
+        .attach(context.partnership(), taken.id(), subject, sequence)) {
       throw new IllegalStateException("Uploaded file not found");
     }
-    return place;
+    return sequence;
   }
 
   private static FileAttached inCase(

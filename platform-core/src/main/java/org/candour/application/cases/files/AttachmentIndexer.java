@@ -34,14 +34,14 @@ record AttachmentIndexer(PartnershipId partnership, Store store, FileStorageConf
   private static final Duration TURN = Duration.ofSeconds(10);
 
   /** Indexes files that were too large on upload, awaited a virus scan or predate the index. */
-  void indexUnread(int most) {
+  void indexUnread(int maximum) {
     long end = System.nanoTime() + TURN.toNanos();
     for (Attached unread :
         store.inTransactionWithRetry(
-            tx -> tx.repository(FileTextRepository.class).unread(partnership, most))) {
+            tx -> tx.repository(FileTextRepository.class).unread(partnership, maximum))) {
       store
           .inTransactionWithRetry(
-              tx -> tx.journals().after(partnership, unread.subject(), unread.place() - 1))
+              tx -> tx.journals().after(partnership, unread.subject(), unread.sequence() - 1))
           .stream()
           .findFirst()
           .flatMap(

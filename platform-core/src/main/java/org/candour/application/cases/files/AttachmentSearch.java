@@ -47,21 +47,21 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
           ? Set.of()
           : KnownEntry.upTo(Instant.MAX, visible).stream()
               .filter(known -> known.isActive() && isAttachedBy(known.entry()))
-              .map(KnownEntry::place)
+              .map(KnownEntry::sequence)
               .collect(Collectors.toSet());
     }
 
     /** Whether an entry, as the user sees it, attached one of the files. */
     public boolean isAttachedBy(JournalEntry entry) {
-      return entry.what().attachedFile().filter(file -> files.contains(file.id())).isPresent()
-          && entry.what().answers().getOrDefault(AttachedFile.NAME, new Value.Nil()).open()
+      return entry.event().attachedFile().filter(file -> files.contains(file.id())).isPresent()
+          && entry.event().answers().getOrDefault(AttachedFile.NAME, new Value.Nil()).open()
               instanceof Value.Text;
     }
   }
 
   /** Finds the files that contain the normalised search terms. */
   public Matches containing(PartnershipId partnership, List<String> terms) {
-    return find(partnership, Form.WORDS, words -> SearchNormaliser.isIn(words, terms));
+    return find(partnership, Form.WORDS, text -> SearchNormaliser.isIn(text, terms));
   }
 
   /** Finds the files whose text, as it is written, matches. */
@@ -78,16 +78,16 @@ public record AttachmentSearch(Store store, Optional<FileKeys> keys) {
                     .inTransactionWithRetry(
                         tx -> tx.repository(FileTextRepository.class).words(partnership, file))
                     .map(text -> decrypt(text, secret.of(partnership))))
-        .filter(words -> !words.isBlank())
+        .filter(wording -> !wording.isBlank())
         .map(
-            words ->
+            wording ->
                 phrases.stream()
-                    .filter(phrase -> !words.contains(" " + SearchNormaliser.of(phrase)))
+                    .filter(phrase -> !wording.contains(" " + SearchNormaliser.of(phrase)))
                     .toList());
   }
 
   /** Returns the normalised words of one file, within a request. */
-  public Optional<String> words(RequestContext request, String file) {
+  public Optional<String> text(RequestContext request, String file) {
     return keys.flatMap(
         secret ->
             request

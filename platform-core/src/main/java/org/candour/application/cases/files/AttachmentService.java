@@ -93,7 +93,7 @@ public class AttachmentService {
                   taken,
                   sent.replaces(),
                   attaching.isShared() ? Optional.of(storedText(user, taken)) : Optional.empty()),
-              place -> findAttached(user, target, place, taken.hash()));
+              sequence -> findAttached(user, target, sequence, taken.hash()));
       if (outcome instanceof Outcome.Done<FileView> done
           && done.result().state() == FileView.State.OPENS
           && taken.length() <= AttachmentIndexer.MAX_BYTES_ON_UPLOAD) {
@@ -124,18 +124,18 @@ public class AttachmentService {
     store
         .inTransactionWithRetry(
             tx -> tx.repository(FileRepository.class).find(user.partnership(), id))
-        .filter(row -> row.place().isEmpty())
+        .filter(row -> row.sequence().isEmpty())
         .ifPresent(new FileRemover(user.partnership(), store, storage)::remove);
   }
 
   /** Finds the file that was just attached, or attached earlier under the same idempotency key. */
   private Optional<FileView> findAttached(
-      TenantUser user, AttachmentTarget target, Optional<Long> place, String hash) {
+      TenantUser user, AttachmentTarget target, Optional<Long> sequence, String hash) {
     return list(user, target)
         .flatMap(
             all ->
-                place.isPresent()
-                    ? all.at(place.get())
+                sequence.isPresent()
+                    ? all.at(sequence.get())
                     : all.files().stream().filter(file -> file.hash().equals(hash)).findFirst());
   }
 
@@ -167,7 +167,7 @@ public class AttachmentService {
         files,
         storage.largest(),
         mayAttach.test(new AttachmentTarget.InCase(reference)),
-        places(
+        sequences(
             files,
             file ->
                 mayAttach.test(new AttachmentTarget.InCase(reference, file.of(), file.agency()))));
@@ -176,14 +176,14 @@ public class AttachmentService {
   /** Asks the same validation that an upload goes through, so that no offer is refused. */
   private boolean mayAttach(RequestContext request, AttachmentTarget target) {
     return new AttachFileHandler(
-            runner, queries, request.caller().who(), target, CommandOptions.now())
+            runner, queries, request.caller().user(), target, CommandOptions.now())
         .isAllowed(request, Optional.empty());
   }
 
-  private static Set<Long> places(List<FileView> files, Predicate<FileView> wanted) {
+  private static Set<Long> sequences(List<FileView> files, Predicate<FileView> wanted) {
     return files.stream()
         .filter(wanted)
-        .map(FileView::place)
+        .map(FileView::sequence)
         .collect(Collectors.toUnmodifiableSet());
   }
 
@@ -201,7 +201,7 @@ public class AttachmentService {
                   papers,
                   storage.largest(),
                   mayAttach,
-                  places(papers, file -> mayAttach));
+                  sequences(papers, file -> mayAttach));
             });
   }
 
@@ -232,7 +232,7 @@ public class AttachmentService {
                   attached,
                   storage.largest(),
                   mayAttach,
-                  places(attached, file -> mayAttach));
+                  sequences(attached, file -> mayAttach));
             });
   }
 
@@ -283,7 +283,9 @@ public class AttachmentService {
                     target.subject(),
                     (request, opened) -> Optional.of(markedIfDraft(file, opened)),
                     (request, caseRow, shown) ->
-                        request.accessLog().logFile(request.caller(), shown.place(), caseRow.id()))
+                        request
+                            .accessLog()
+                            .logFile(request.caller(), shown.sequence(), caseRow.id()))
                 .orElse(file)
             : file;
     return row.flatMap(fileRow -> fileRow.key().map(key -> opened(user, named, fileRow)));
@@ -299,7 +301,7 @@ public class AttachmentService {
         .flatMap(
             documents ->
                 documents.versions().stream()
-                    .filter(version -> version.place() == file.place())
+                    .filter(version -> version.sequence() == file.sequence())
                     .filter(
                         version ->
                             documents.isDraft(
@@ -339,13 +341,17 @@ public class AttachmentService {
    * Irreversibly erases a file with its name and hash. The journal still shows that a file was
    * attached.
    *
-   * @param place the sequence number of the entry that attached it
+   * @param sequence the sequence number of the entry that attached it
    */
   public Outcome<FilesView> erase(
-      TenantUser user, AttachmentTarget target, long place, String reason, CommandOptions options) {
+      TenantUser user,
+      AttachmentTarget target,
+      long sequence,
+      String reason,
+      CommandOptions options) {
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(place, AttachedFile.NAME)), reason);
+            List.of(new ErasureCommand.Erase.Answer(sequence, AttachedFile.NAME)), reason);
     Outcome<?> outcome =
         target instanceof AttachmentTarget.AtMeeting atMeeting
             ? new MeetingService(runner, queries)

@@ -8,7 +8,7 @@ import org.candour.application.common.store.files.FileRow;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** A stored, encrypted file with the cipher that decrypts it. */
-record EncryptedFile(PartnershipId p, FileRow row, FileCipher cipher, ChunkStore chunks) {
+record EncryptedFile(PartnershipId partnership, FileRow row, FileCipher cipher, ChunkStore chunks) {
 
   /** Writes the whole file, with one write call per chunk. */
   void writeTo(OutputStream out) throws IOException {
@@ -19,7 +19,7 @@ record EncryptedFile(PartnershipId p, FileRow row, FileCipher cipher, ChunkStore
 
   private byte[] decryptChunk(int number) throws IOException {
     try {
-      byte[] sealed = chunks.get(p, row.id(), number).array();
+      byte[] sealed = chunks.get(partnership, row.id(), number).array();
       return cipher.decrypt(number, number == row.chunkCount() - 1, sealed);
     } catch (GeneralSecurityException e) {
       throw new IOException("Chunk " + number + " of a file failed its integrity check", e);

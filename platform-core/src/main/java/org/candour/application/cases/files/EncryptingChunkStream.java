@@ -10,7 +10,7 @@ import org.candour.proof.ByteString;
 
 /** An output stream that encrypts and stores its data in chunks, holding one chunk in memory. */
 final class EncryptingChunkStream extends OutputStream {
-  private final PartnershipId p;
+  private final PartnershipId partnership;
   private final String id;
   private final FileCipher cipher;
   private final ChunkStore chunks;
@@ -20,7 +20,7 @@ final class EncryptingChunkStream extends OutputStream {
 
   EncryptingChunkStream(
       PartnershipId partnership, String id, FileCipher cipher, ChunkStore chunks) {
-    this.p = partnership;
+    this.partnership = partnership;
     this.id = id;
     this.cipher = cipher;
     this.chunks = chunks;
@@ -58,7 +58,7 @@ final class EncryptingChunkStream extends OutputStream {
 
   private void put(boolean last) throws IOException {
     try {
-      chunks.put(p, id, put, ByteString.of(cipher.encrypt(put, last, chunk, filled)));
+      chunks.put(partnership, id, put, ByteString.of(cipher.encrypt(put, last, chunk, filled)));
     } catch (GeneralSecurityException e) {
       throw new IOException("File encryption failed", e);
     }

@@ -11,7 +11,7 @@ import org.candour.application.common.store.files.FileRow;
 import org.candour.domain.tenancy.PartnershipId;
 
 /** Deletes the stored data of files that were erased or never attached. */
-record FileRemover(PartnershipId p, Store store, FileStorageConfig storage) {
+record FileRemover(PartnershipId partnership, Store store, FileStorageConfig storage) {
   private static final Logger LOG = Logger.getLogger(FileRemover.class.getName());
 
   /** Deletes a file. If the external store is unavailable, the remainder is retried later. */
@@ -27,9 +27,10 @@ record FileRemover(PartnershipId p, Store store, FileStorageConfig storage) {
     }
     try {
       if (elsewhere.isPresent()) {
-        elsewhere.get().removeAll(p, id, pieces);
+        elsewhere.get().removeAll(partnership, id, pieces);
       }
-      store.inTransactionWithRetry(tx -> tx.repository(FileRepository.class).remove(p, id));
+      store.inTransactionWithRetry(
+          tx -> tx.repository(FileRepository.class).remove(partnership, id));
     } catch (IOException e) {
       LOG.log(Level.WARNING, "Cannot delete a file; retrying in an hour", e);
     }

@@ -20,7 +20,7 @@ import org.candour.engine.validation.KnownEntry;
 /**
  * A file as shown to a user who may open it.
  *
- * @param place the sequence number of the entry that attached it
+ * @param sequence the sequence number of the entry that attached it
  * @param of the step it belongs to; empty for the case or meeting as a whole
  * @param name the file name; empty once erased
  * @param hash the SHA-256 in hex; empty once erased
@@ -29,7 +29,7 @@ import org.candour.engine.validation.KnownEntry;
  * @param earlier the previous versions, newest first
  */
 public record FileView(
-    long place,
+    long sequence,
     AttachedFile file,
     Optional<ReviewStepKey> of,
     Optional<String> agency,
@@ -57,11 +57,11 @@ public record FileView(
 
   FileView named(String other) {
     return new FileView(
-        place, file, of, agency, other, hash, by, attached, state, unreadable, earlier);
+        sequence, file, of, agency, other, hash, by, attached, state, unreadable, earlier);
   }
 
   FileView asUnreadable() {
-    return new FileView(place, file, of, agency, name, hash, by, attached, state, true, earlier);
+    return new FileView(sequence, file, of, agency, name, hash, by, attached, state, true, earlier);
   }
 
   /** Returns the formatted size. */
@@ -79,20 +79,20 @@ public record FileView(
       List<JournalEntry> journal, Map<String, FileRow> rows, Function<String, String> names) {
     Map<Long, KnownEntry> validEntries =
         KnownEntry.upTo(Instant.MAX, journal).stream()
-            .filter(known -> known.isActive() && known.what().attachedFile().isPresent())
-            .filter(known -> known.what().answers().containsKey(AttachedFile.NAME))
-            .collect(Collectors.toMap(KnownEntry::place, known -> known));
+            .filter(known -> known.isActive() && known.event().attachedFile().isPresent())
+            .filter(known -> known.event().answers().containsKey(AttachedFile.NAME))
+            .collect(Collectors.toMap(KnownEntry::sequence, known -> known));
     Set<Long> replaced = new HashSet<>();
     validEntries.values().forEach(k -> file(k).replaces().ifPresent(replaced::add));
     return validEntries.values().stream()
-        .filter(known -> !replaced.contains(known.place()))
-        .sorted((a, b) -> Long.compare(b.place(), a.place()))
+        .filter(known -> !replaced.contains(known.sequence()))
+        .sorted((a, b) -> Long.compare(b.sequence(), a.sequence()))
         .map(known -> of(known, rows, names, earlier(known, validEntries, rows, names)))
         .toList();
   }
 
   private static AttachedFile file(KnownEntry known) {
-    return known.what().attachedFile().orElseThrow();
+    return known.event().attachedFile().orElseThrow();
   }
 
   private static List<FileView> earlier(
@@ -115,8 +115,8 @@ public record FileView(
   private static Optional<KnownEntry> before(KnownEntry known, Map<Long, KnownEntry> standing) {
     return file(known)
         .replaces()
-        .filter(place -> place < known.place())
-        .flatMap(place -> Optional.ofNullable(standing.get(place)));
+        .filter(sequence -> sequence < known.sequence())
+        .flatMap(sequence -> Optional.ofNullable(standing.get(sequence)));
   }
 
   private static FileView of(
@@ -126,11 +126,11 @@ public record FileView(
       List<FileView> earlier) {
     Optional<FileRow> row = Optional.ofNullable(rows.get(file(known).id()));
     Optional<FileAttached> inCase =
-        known.what() instanceof FileAttached fileAttached
+        known.event() instanceof FileAttached fileAttached
             ? Optional.of(fileAttached)
             : Optional.empty();
     return new FileView(
-        known.place(),
+        known.sequence(),
         file(known),
         inCase.flatMap(FileAttached::of),
         inCase.flatMap(FileAttached::agency),
@@ -144,7 +144,7 @@ public record FileView(
   }
 
   private static String text(KnownEntry known, String answer) {
-    Value value = known.what().answers().get(answer);
+    Value value = known.event().answers().get(answer);
     return value != null && value.open() instanceof Value.Text text ? text.text() : "";
   }
 

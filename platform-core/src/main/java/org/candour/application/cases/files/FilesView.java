@@ -34,8 +34,8 @@ public record FilesView(
   /**
    * Finds a file by the sequence number of the entry that attached it, including previous versions.
    */
-  public Optional<FileView> at(long place) {
-    return all().filter(file -> file.place() == place).findFirst();
+  public Optional<FileView> at(long sequence) {
+    return all().filter(file -> file.sequence() == sequence).findFirst();
   }
 
   private Stream<FileView> all() {

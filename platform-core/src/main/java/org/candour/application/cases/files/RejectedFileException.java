@@ -11,9 +11,9 @@ final class RejectedFileException extends Exception {
 
   private final transient Reason reason;
 
-  private RejectedFileException(String says, String remedy) {
-    super(says, null, false, false);
-    this.reason = Reason.input("file", says).withRemedy(remedy);
+  private RejectedFileException(String message, String remedy) {
+    super(message, null, false, false);
+    this.reason = Reason.input("file", message).withRemedy(remedy);
   }
 
   Reason reason() {

@@ -26,7 +26,7 @@ import org.candour.proof.ByteString;
  * Receives an upload as a stream, holding two chunks in memory regardless of its size. Nothing is
  * stored if the file is rejected or the upload is interrupted.
  */
-record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
+record UploadReceiver(PartnershipId partnership, Store store, FileStorageConfig storage) {
   /** The chunk size in bytes, well below database statement size limits. */
   static final int CHUNK_SIZE = 256 * 1024;
 
@@ -58,7 +58,8 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
     String id = Ids.next(now);
     store.inTransactionWithRetry(
         tx -> {
-          tx.repository(FileRepository.class).begin(p, id, storage.outside().isPresent(), now);
+          tx.repository(FileRepository.class)
+              .begin(partnership, id, storage.outside().isPresent(), now);
           return true;
         });
     boolean kept = false;
@@ -73,7 +74,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
       throw new IllegalStateException("File encryption failed", e);
     } finally {
       if (!kept) {
-        new FileRemover(p, store, storage)
+        new FileRemover(partnership, store, storage)
             .remove(id, storage.outside().isPresent(), chunkCount.get());
       }
     }
@@ -117,7 +118,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
         }
         byte[] encrypted = cipher.encrypt(number, next == 0, piece, length);
         sealed.update(encrypted);
-        chunks.put(p, id, number, ByteString.of(encrypted));
+        chunks.put(partnership, id, number, ByteString.of(encrypted));
         if (next == 0) {
           break;
         }
@@ -127,7 +128,7 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
         length = next;
       }
       Scan scan = looks.end(name);
-      UploadReader reader = new UploadReader(p.value());
+      UploadReader reader = new UploadReader(partnership.value());
       FileContent whole = stored(id, total, cipher, chunks);
       if (mayBeLocked && reader.isLocked(whole)) {
         throw RejectedFileException.locked(name);
@@ -136,9 +137,11 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
           detected.isPresent()
               ? detected.get()
               : FileIdentifier.kindOf(reader.identify(whole), name);
-      ByteString key = cipher.wrappedKey(storage.keys().of(p));
+      ByteString key = cipher.wrappedKey(storage.keys().of(partnership));
       store.inTransactionWithRetry(
-          tx -> tx.repository(FileRepository.class).complete(p, id, key, chunkCount.get(), scan));
+          tx ->
+              tx.repository(FileRepository.class)
+                  .complete(partnership, id, key, chunkCount.get(), scan));
       return new ReceivedFile(
           id, kind.withExtension(name), kind.type(), total, hex(plain), hex(sealed));
     }
@@ -156,7 +159,9 @@ record UploadReceiver(PartnershipId p, Store store, FileStorageConfig storage) {
             Scan.WAITS,
             false);
     return new FileContent(
-        length, new EncryptedFile(p, row, cipher, chunks)::writeTo, ReadAttempts.UNRECORDED);
+        length,
+        new EncryptedFile(partnership, row, cipher, chunks)::writeTo,
+        ReadAttempts.UNRECORDED);
   }
 
   /** Returns the last bytes of a file, which may span the last two chunks. */

@@ -147,7 +147,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
 
   /** Without a report, the letter itself gives the national Panel the answers to the decision. */
   private void outcomeLetter(List<Passage> body) {
-    String subject = CaseSubject.of(view.assessment().facts()).words();
+    String subject = CaseSubject.of(view.assessment().facts()).displayText();
     body.add(
         new Passage.Words(
             "I am writing about "
@@ -194,7 +194,7 @@ record LetterBuilder(CaseView view, Addressee to, Letterhead letterhead, LocalDa
         .flatMap(
             field ->
                 view.assessment().facts().of(field.id()) instanceof Value.Moment moment
-                    ? Stream.of(field.label() + ": " + moment.words())
+                    ? Stream.of(field.label() + ": " + moment.displayText())
                     : Stream.empty())
         .toList();
   }

@@ -46,7 +46,7 @@ public record MatterView(
   /** The latest answer to one question. */
   public record Answer(Field field, Value value) {
     public String text() {
-      return field.words(value);
+      return field.displayText(value);
     }
   }
 
@@ -87,10 +87,10 @@ public record MatterView(
     Set<String> seen = new HashSet<>(Set.of(MatterType.TITLE));
     List<Answer> answers =
         Stream.concat(
-                type.referral().asks().stream(),
+                type.referral().questions().stream(),
                 type.steps().stream()
                     .filter(step -> !(step.owner() instanceof Owner.ByAgency))
-                    .flatMap(step -> step.asks().stream()))
+                    .flatMap(step -> step.questions().stream()))
             .map(PathwayQuestion::field)
             .filter(field -> seen.add(field.id()))
             .flatMap(

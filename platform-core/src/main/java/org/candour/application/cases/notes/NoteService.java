@@ -95,7 +95,8 @@ public record NoteService(QueryRunner queries) {
           boolean room =
               before.size() < MAX_NOTES || before.stream().anyMatch(note -> note.id().equals(id));
           boolean erased =
-              opened.journal().entries().stream().anyMatch(e -> e.what() instanceof RetentionEnded);
+              opened.journal().entries().stream()
+                  .anyMatch(e -> e.event() instanceof RetentionEnded);
           if ((request.caller().closed() && !text.isBlank())
               || erased
               || !opened.undeclared().isEmpty()

@@ -15,7 +15,7 @@ record AgencyColleagueFinder(RequestContext request, RequestContext.OpenedCase o
             request.now(), opened.caseFile().frameworks(), opened.caseFile().appointments());
     return request.data().names().keySet().stream()
         .map(PersonId::new)
-        .filter(person -> !person.equals(request.caller().who().person()))
+        .filter(person -> !person.equals(request.caller().user().person()))
         .filter(person -> authority.represents(person, agency) && !authority.isBusinessUnit(person))
         .filter(person -> Engine.checkAccess(opened.caseFile(), opened.assessment(), person).open())
         .sorted(Comparator.comparing(PersonId::value))

@@ -26,7 +26,7 @@ record ChronologyImport(ReturnService returns, TenantUser user, ReturnView view,
   private static final int MAX_ATTEMPTS = 4;
 
   static Optional<TableImport> of(ReturnService returns, TenantUser user, ReturnView view) {
-    return view.asks().stream()
+    return view.askedQuestions().stream()
         .map(PathwayQuestion::field)
         .filter(field -> field.kind() == FieldKind.CHRONOLOGY)
         .findFirst()

@@ -147,7 +147,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     String doubt =
         quote(row.line(column))
             + " is read as "
-            + date.value().words()
+            + date.value().displayText()
             + ", but other dates in this sheet have the day and month the other way round.";
     if (chosenOrderSeen) {
       row.guess(column, doubt);
@@ -210,20 +210,20 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
   private void addTimeAndQualifiers(ImportRow row, CellDate date, Map<String, Value> entry) {
     Optional<Value> given = Optional.ofNullable(entry.get(Chronology.TIME));
     List<String> parts = new ArrayList<>();
-    given.ifPresent(time -> parts.add(time.words()));
+    given.ifPresent(time -> parts.add(time.displayText()));
     date.time().ifPresent(time -> parts.add(time.toString()));
     parts.add(date.qualifier());
     parts.add(end(row, date));
     String text =
         parts.stream().filter(part -> !part.isEmpty()).distinct().collect(Collectors.joining(", "));
-    if (text.equals(given.map(Value::words).orElse(""))) {
+    if (text.equals(given.map(Value::displayText).orElse(""))) {
       return;
     }
     if (chronology.parts().stream().anyMatch(part -> part.field().id().equals(Chronology.TIME))) {
       entry.put(Chronology.TIME, new Value.Text(text));
     } else {
       entry.computeIfPresent(
-          Chronology.EVENT, (id, event) -> new Value.Text(text + ": " + event.words()));
+          Chronology.EVENT, (id, event) -> new Value.Text(text + ": " + event.displayText()));
     }
   }
 
@@ -232,7 +232,7 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
     date(row, ChronologyColumns.END_DATE)
         .ifPresent(
             end -> {
-              parts.add(end.value().equals(start.value()) ? "" : end.value().words());
+              parts.add(end.value().equals(start.value()) ? "" : end.value().displayText());
               parts.add(end.time().map(LocalTime::toString).orElse(""));
               parts.add(end.qualifier().isEmpty() ? "" : "(" + end.qualifier() + ")");
             });
@@ -250,9 +250,11 @@ final class ChronologyRowParser implements ImportTarget.RowParser<Entry> {
       if (value != null) {
         if (value.knownDay().filter(day -> day.first().isAfter(today)).isPresent()) {
           row.reject(
-              id, quote(value.words()) + " is in the future. Write the date on which it happened.");
+              id,
+              quote(value.displayText())
+                  + " is in the future. Write the date on which it happened.");
         }
-        part.field().validate(value).ifPresent(reason -> row.reject(id, reason.says()));
+        part.field().validate(value).ifPresent(reason -> row.reject(id, reason.message()));
       }
     }
   }

@@ -38,7 +38,9 @@ public record ChronologyTarget(Field field, List<Map<String, Value>> existing, L
         new ImportOption(
             REPLACE,
             "Replace the existing entries ("
-                + (existing.isEmpty() ? "there are none" : field.words(new Value.Rows(existing)))
+                + (existing.isEmpty()
+                    ? "there are none"
+                    : field.displayText(new Value.Rows(existing)))
                 + ")"),
         new ImportOption(MONTH_FIRST, "Dates have the month first, so 5/3/24 is 3 May"));
   }
@@ -62,7 +64,11 @@ public record ChronologyTarget(Field field, List<Map<String, Value>> existing, L
   public List<String> describe(Entry entry) {
     return field.parts().stream()
         .map(GroupSubfield::field)
-        .map(part -> Optional.ofNullable(entry.values().get(part.id())).map(part::words).orElse(""))
+        .map(
+            part ->
+                Optional.ofNullable(entry.values().get(part.id()))
+                    .map(part::displayText)
+                    .orElse(""))
         .toList();
   }
 

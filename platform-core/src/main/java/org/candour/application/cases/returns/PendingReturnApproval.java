@@ -6,4 +6,4 @@ package org.candour.application.cases.returns;
  * @param theirs whether the viewer has to act, by approving it or by revising it after it was
  *     handed back
  */
-public record PendingReturnApproval(ReturnLocator at, String says, boolean theirs) {}
+public record PendingReturnApproval(ReturnLocator at, String message, boolean theirs) {}

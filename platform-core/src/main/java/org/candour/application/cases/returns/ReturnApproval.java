@@ -56,7 +56,7 @@ record ReturnApproval(CommandContext context, RequestContext.OpenedCase opened, 
               .withRemedy("Send it yourself."));
     }
     List<Option> types = ((Step.Obligation) status.step()).answers();
-    if (context.terms().strictness() == Strictness.FULL
+    if (context.options().strictness() == Strictness.FULL
         && !types.isEmpty()
         && types.stream().noneMatch(type -> askForWord.answer().equals(Optional.of(type.id())))) {
       throw refused(Reason.input("answer", "Select the type of return."));

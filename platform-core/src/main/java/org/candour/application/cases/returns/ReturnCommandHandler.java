@@ -82,7 +82,7 @@ record ReturnCommandHandler(
    */
   private void save(ReturnCommand.SaveReturn saveReturn, StepStatus status) {
     Map<String, Field> asked =
-        status.step().asks().stream()
+        status.step().questions().stream()
             .map(PathwayQuestion::field)
             .collect(Collectors.toMap(Field::id, field -> field, (a, b) -> a));
     Map<String, Integer> stored = versions();
@@ -209,10 +209,10 @@ record ReturnCommandHandler(
             opened.journal(),
             List.of(
                 new Corrected(
-                    sent.place(),
+                    sent.sequence(),
                     Corrected.WITHDRAWN,
                     Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)))));
-    restore(new HashMap<>(sent.what().answers()));
+    restore(new HashMap<>(sent.event().answers()));
   }
 
   private void restore(Map<String, Value> answers) {

@@ -190,7 +190,7 @@ final class ReturnRequestHandler {
                 Optional.empty(),
                 Optional.empty(),
                 answers)),
-        context.terms().why(),
+        context.options().why(),
         owns ? EntryBasis.ACT : EntryBasis.REPORT);
   }
 
@@ -212,7 +212,7 @@ final class ReturnRequestHandler {
     new TreeMap<>(request.deadlines())
         .forEach(
             (agency, day) -> individual.add(asked(Set.of(agency), Optional.of(day), Map.of())));
-    append(individual, context.terms().why(), EntryBasis.ACT);
+    append(individual, context.options().why(), EntryBasis.ACT);
   }
 
   private JournalEvent asked(
@@ -269,8 +269,8 @@ final class ReturnRequestHandler {
               why,
               Optional.empty(),
               Optional.empty(),
-              context.terms().strictness(),
-              context.terms().matchReason());
+              context.options().strictness(),
+              context.options().matchReason());
       new CaseCommandHandler(new CommandContext(context.request(), options))
           .append(opened.row(), opened.journal(), events);
     }
@@ -278,7 +278,7 @@ final class ReturnRequestHandler {
 
   /** Returns the context without the reason, which concerns the case and must stay in it. */
   private CommandContext plain() {
-    return new CommandContext(context.request(), context.terms().forFollowUp());
+    return new CommandContext(context.request(), context.options().forFollowUp());
   }
 
   private RequestContext.OpenedCase open() {

@@ -105,7 +105,7 @@ public record ReturnService(CommandRunner runner, QueryRunner queries) {
 
   private static Optional<PendingReturnApproval> waiting(
       RequestContext request, ReturnApprovalRow row) {
-    boolean manager = row.manager().equals(request.caller().who().person());
+    boolean manager = row.manager().equals(request.caller().user().person());
     boolean back = row.handedBack().isPresent();
     if (manager && back) {
       return Optional.empty();

@@ -20,8 +20,8 @@ import org.candour.engine.assessment.StepStatus;
  * A return as shown to people at its agency.
  *
  * @param status the status of the step, limited to what this agency owes
- * @param asks the questions that apply in this case
- * @param words the business unit's accompanying message
+ * @param askedQuestions the questions that apply in this case
+ * @param text the business unit's accompanying message
  * @param saved the draft answers, not yet submitted
  * @param sent the submission, unless it has been withdrawn
  * @param word the approval request, if there is one
@@ -33,8 +33,8 @@ public record ReturnView(
     ReturnLocator at,
     String agencyName,
     StepStatus status,
-    List<PathwayQuestion> asks,
-    Optional<String> words,
+    List<PathwayQuestion> askedQuestions,
+    Optional<String> text,
     List<Saved> saved,
     Optional<Sent> sent,
     Optional<Approval> word,
@@ -45,7 +45,7 @@ public record ReturnView(
 
   public ReturnView {
     colleagues = List.copyOf(colleagues);
-    asks = List.copyOf(asks);
+    askedQuestions = List.copyOf(askedQuestions);
     saved = List.copyOf(saved);
   }
 
@@ -83,13 +83,13 @@ public record ReturnView(
   /**
    * A submitted return.
    *
-   * @param place the sequence number of its entry
+   * @param sequence the sequence number of its entry
    * @param answer the agency's response, as text
    * @param read when the deciding body first read it; while empty, the return can still be
    *     withdrawn
    */
   public record Sent(
-      long place, String by, EventTime when, String answer, Optional<Instant> read) {}
+      long sequence, String by, EventTime when, String answer, Optional<Instant> read) {}
 
   /** Who will be able to read it once it is sent. */
   public List<String> readers() {
@@ -126,7 +126,7 @@ public record ReturnView(
 
   /** Returns the questions to put: those of a possible response whose answer is not yet known. */
   public List<PathwayQuestion> questions() {
-    return asks.stream()
+    return askedQuestions.stream()
         .filter(
             ask -> ask.onlyFor().isEmpty() || !ask.onlyFor().stream().allMatch(this::isRuledOut))
         .filter(ask -> !knownAnswers().containsKey(ask.field().id()))
@@ -138,7 +138,7 @@ public record ReturnView(
    * approved as written, so it takes none.
    */
   public Map<String, Value> knownAnswers() {
-    return asks.stream()
+    return askedQuestions.stream()
         .filter(ask -> !duty().agreedFirst() && knownFact(ask).isPresent() && !isContradicted(ask))
         .collect(
             Collectors.toMap(
@@ -148,7 +148,7 @@ public record ReturnView(
   }
 
   private boolean isRuledOut(String response) {
-    return asks.stream()
+    return askedQuestions.stream()
         .filter(ask -> ask.onlyFor().contains(response))
         .filter(ask -> ask.rule().filter(rule -> rule.level() == Enforcement.REFUSE).isPresent())
         .anyMatch(this::isContradicted);

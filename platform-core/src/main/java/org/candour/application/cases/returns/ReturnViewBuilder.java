@@ -83,7 +83,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                     locator,
                     request.caller().framework().register().agencyName(locator.agency()),
                     status,
-                    status.step().asks().stream()
+                    status.step().questions().stream()
                         .filter(
                             question ->
                                 question.applies(
@@ -120,7 +120,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                     name(row.writer().value()),
                     name(row.manager().value()),
                     row.at(),
-                    row.manager().equals(request.caller().who().person()),
+                    row.manager().equals(request.caller().user().person()),
                     row.answer(),
                     row.handedBack().map(ByteString::utf8)));
   }
@@ -130,13 +130,13 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
         .filter(KnownEntry::isActive)
         .filter(
             known ->
-                known.what() instanceof AgenciesAsked agenciesAsked
+                known.event() instanceof AgenciesAsked agenciesAsked
                     && agenciesAsked.review().equals(locator.review())
                     && agenciesAsked.step().equals(locator.step())
                     && agenciesAsked.agencies().contains(locator.agency()))
-        .flatMap(known -> Stream.ofNullable(known.what().answers().get(AgenciesAsked.WORDS)))
+        .flatMap(known -> Stream.ofNullable(known.event().answers().get(AgenciesAsked.WORDS)))
         .reduce((first, last) -> last)
-        .map(words -> words.open().words());
+        .map(words -> words.open().displayText());
   }
 
   /** Returns the draft's answers to questions. */
@@ -182,7 +182,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
   private Optional<KnownEntry> last(ReturnLocator locator) {
     return KnownEntry.upTo(request.now(), opened.journal().entries()).stream()
         .filter(KnownEntry::isActive)
-        .filter(known -> known.what() instanceof StepDone stepDone && isOf(stepDone, locator))
+        .filter(known -> known.event() instanceof StepDone stepDone && isOf(stepDone, locator))
         .reduce((first, last) -> last);
   }
 
@@ -194,7 +194,7 @@ record ReturnViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   private ReturnView.Sent sent(KnownEntry known, StepStatus status, ReturnLocator locator) {
     return new ReturnView.Sent(
-        known.place(),
+        known.sequence(),
         name(known.entry().metadata().by().person().value()),
         known.happened(),
         status.byAgency().getOrDefault(locator.agency(), ""),

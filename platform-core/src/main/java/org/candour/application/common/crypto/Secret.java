@@ -22,10 +22,10 @@ public final class Secret {
   private static final Pattern FORMAT = Pattern.compile("[A-Za-z0-9_-]{43}");
   private static final int BYTES = 32;
 
-  private final String words;
+  private final String text;
 
   private Secret(String value) {
-    this.words = value;
+    this.text = value;
   }
 
   /** Generates a random secret. */
@@ -42,14 +42,14 @@ public final class Secret {
 
   /** Returns the secret as it appears in the cookie. */
   public String value() {
-    return words;
+    return text;
   }
 
   /** Derives a 256-bit value with HMAC-SHA256. The result reveals nothing about the secret. */
   public byte[] derive(String purpose) {
     try {
       Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(words.getBytes(StandardCharsets.US_ASCII), "HmacSHA256"));
+      mac.init(new SecretKeySpec(text.getBytes(StandardCharsets.US_ASCII), "HmacSHA256"));
       return mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("HMAC-SHA256 is not available in this JVM", e);
@@ -58,7 +58,7 @@ public final class Secret {
 
   /** Returns the hash that the service stores instead of the secret. */
   public ByteString hash() {
-    return hash(words.getBytes(StandardCharsets.US_ASCII));
+    return hash(text.getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Returns the SHA-256 hash of the bytes. */

@@ -60,7 +60,7 @@ public record DisclosureGate(CommandContext context) {
     Map<SharedPassage, List<Hit>> shown = new LinkedHashMap<>();
     for (JournalEntry entry : added) {
       for (SharedPassage passage : passages(texts, entry)) {
-        boolean announced = EventTraits.of(entry.what()).reach() == Reach.ANNOUNCED;
+        boolean announced = EventTraits.of(entry.event()).reach() == Reach.ANNOUNCED;
         DisclosureCheck.Matches matches =
             (announced ? new DisclosureCheck(context.request(), Actor.SERVICE.person()) : check)
                 .search(passage.text(), passage.scope());
@@ -78,7 +78,7 @@ public record DisclosureGate(CommandContext context) {
     if (shown.isEmpty()) {
       return added;
     }
-    String reason = context.terms().matchReason().orElseThrow(() -> refusal(shown));
+    String reason = context.options().matchReason().orElseThrow(() -> refusal(shown));
     return Stream.concat(
             added.stream(), Stream.of(confirmation(added.get(added.size() - 1), shown, reason)))
         .toList();
@@ -86,13 +86,14 @@ public record DisclosureGate(CommandContext context) {
 
   private List<SharedPassage> passages(SharedTexts texts, JournalEntry entry) {
     List<SharedPassage> passages = new ArrayList<>(texts.in(entry));
-    if (entry.what().attachedFile().isPresent() && texts.includes(entry.what())) {
+    if (entry.event().attachedFile().isPresent() && texts.includes(entry.event())) {
       String text =
           context
               .fileTexts()
-              .of(context.request(), entry.what().attachedFile().get().id())
+              .of(context.request(), entry.event().attachedFile().get().id())
               .orElseThrow(() -> new IllegalStateException("A shared file was not read"));
-      passages.add(new SharedPassage(entry.place(), "file", 0, text, texts.scope(entry, "file")));
+      passages.add(
+          new SharedPassage(entry.sequence(), "file", 0, text, texts.scope(entry, "file")));
     }
     return passages;
   }
@@ -101,10 +102,10 @@ public record DisclosureGate(CommandContext context) {
   private void checkEarlierTexts(CaseRow row, List<JournalEntry> before, SharedTexts after) {
     CaseLoader cases = context.data().cases();
     List<JournalEntry> added = after.journal().subList(before.size(), after.journal().size());
-    if (before.stream().anyMatch(entry -> after.includes(entry.what()))
+    if (before.stream().anyMatch(entry -> after.includes(entry.event()))
         && !cases.identifiersIn(row, added).equals(cases.identifiersIn(row, List.of()))) {
       after.current().stream()
-          .filter(entry -> entry.place() <= before.size() && after.namesOwnCase(entry))
+          .filter(entry -> entry.sequence() <= before.size() && after.namesOwnCase(entry))
           .forEach(entry -> refer(entry, row.id()));
     }
   }
@@ -116,7 +117,7 @@ public record DisclosureGate(CommandContext context) {
   private void checkReceivedReport(SharedTexts texts, JournalEntry report) {
     context
         .fileTexts()
-        .of(context.request(), report.what().attachedFile().orElseThrow().id())
+        .of(context.request(), report.event().attachedFile().orElseThrow().id())
         .ifPresent(
             text ->
                 new DisclosureCheck(context.request(), Actor.SERVICE.person())
@@ -135,7 +136,7 @@ public record DisclosureGate(CommandContext context) {
         .add(
             context.partnership(),
             new DisclosureRepository.Task(
-                ofBody ? Ids.ofBody(id) : id, entry.place(), caseId, ofBody ? id : "", ""));
+                ofBody ? Ids.ofBody(id) : id, entry.sequence(), caseId, ofBody ? id : "", ""));
   }
 
   private static RollbackException refusal(Map<SharedPassage, List<Hit>> shown) {
@@ -172,7 +173,7 @@ public record DisclosureGate(CommandContext context) {
     }
     JournalEvent event =
         new DisclosureEvent.MatchesConfirmed(
-            matches.keySet().stream().map(SharedPassage::place).distinct().toList(),
+            matches.keySet().stream().map(SharedPassage::sequence).distinct().toList(),
             matches.entrySet().stream()
                 .flatMap(match -> match.getValue().stream().map(match.getKey()::position))
                 .toList(),
@@ -180,7 +181,7 @@ public record DisclosureGate(CommandContext context) {
     Proposal now = context.proposal(List.of()).notBefore(List.of(last));
     return new JournalEntry(
         last.subject(),
-        last.place() + 1,
+        last.sequence() + 1,
         new EntryMetadata(
             new AtInstant(now.now()),
             now.now(),

@@ -28,6 +28,6 @@ public record ReferredText(
     List<IdentifierMatch> matches,
     boolean withheld) {
   public String id() {
-    return task.subject() + "." + task.place() + "." + task.caseId();
+    return task.subject() + "." + task.sequence() + "." + task.caseId();
   }
 }

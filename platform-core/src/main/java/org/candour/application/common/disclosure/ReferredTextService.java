@@ -83,7 +83,7 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
                         : JournalSubject.ofBody(task.body()),
                     task.subject())
                 .entries());
-    JournalEntry entry = texts.entry(task.place()).orElseThrow();
+    JournalEntry entry = texts.entry(task.sequence()).orElseThrow();
     Map<SharedPassage, List<Hit>> matches = new LinkedHashMap<>();
     for (SharedPassage passage : texts.in(entry)) {
       if (!passage.scope().own().keySet().stream().map(CaseRow::id).allMatch(request::hasAccess)) {
@@ -91,7 +91,7 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
       }
       List<Hit> hits =
           texts.unconfirmed(passage, check.search(passage.text(), passage.scope()).shown());
-      if (!hits.isEmpty() || entry.what().attachedFile().isPresent()) {
+      if (!hits.isEmpty() || entry.event().attachedFile().isPresent()) {
         matches.put(passage, hits);
       }
     }
@@ -123,9 +123,9 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
         LondonTime.dayOf(entry.metadata().recorded()),
         request.tx().cases().byId(request.partnership(), task.caseId()).orElseThrow().reference(),
         entry
-            .what()
+            .event()
             .attachedFile()
-            .map(file -> BusinessEvent.text(entry.what(), AttachedFile.NAME)),
+            .map(file -> BusinessEvent.text(entry.event(), AttachedFile.NAME)),
         matches.entrySet().stream()
             .flatMap(
                 match ->
@@ -137,7 +137,7 @@ public record ReferredTextService(CommandRunner runner, QueryRunner queries) {
                                         TextBlock.of(TextLocation.BODY, match.getKey().text()))
                                     .stream()))
             .toList(),
-        entry.what() instanceof LearningEvent.FindingClassified);
+        entry.event() instanceof LearningEvent.FindingClassified);
   }
 
   /** Returns the id of the text that was confirmed. */

@@ -69,24 +69,24 @@ public record SharedTexts(
   }
 
   private Optional<JournalEvent> amended(JournalEvent event) {
-    return ReviewJournalIndex.targetEntry(event).flatMap(this::entry).map(JournalEntry::what);
+    return ReviewJournalIndex.targetEntry(event).flatMap(this::entry).map(JournalEntry::event);
   }
 
-  Optional<JournalEntry> entry(long place) {
-    return journal.stream().filter(entry -> entry.place() == place).findFirst();
+  Optional<JournalEntry> entry(long sequence) {
+    return journal.stream().filter(entry -> entry.sequence() == sequence).findFirst();
   }
 
   <E extends JournalEvent> Stream<E> events(Class<E> kind) {
-    return journal.stream().map(JournalEntry::what).filter(kind::isInstance).map(kind::cast);
+    return journal.stream().map(JournalEntry::event).filter(kind::isInstance).map(kind::cast);
   }
 
   /**
    * Returns the file that an entry signs off, if a body then receives it without reading the case.
    */
   Optional<JournalEntry> reportSignedOffBy(JournalEntry entry) {
-    for (Map.Entry<String, Value> answer : entry.what().answers().entrySet()) {
+    for (Map.Entry<String, Value> answer : entry.event().answers().entrySet()) {
       if (answer.getValue().open() instanceof Value.Document named
-          && entry.what() instanceof DecisionEvent
+          && entry.event() instanceof DecisionEvent
           && isReceived(answer.getKey())) {
         return entry(named.entry());
       }
@@ -108,8 +108,8 @@ public record SharedTexts(
   }
 
   private boolean isShared(JournalEntry entry) {
-    return includes(entry.what())
-        || (entry.what().attachedFile().isPresent()
+    return includes(entry.event())
+        || (entry.event().attachedFile().isPresent()
             && journal.stream()
                 .anyMatch(later -> reportSignedOffBy(later).equals(Optional.of(entry))));
   }
@@ -120,7 +120,7 @@ public record SharedTexts(
       return List.of();
     }
     List<SharedPassage> passages = new ArrayList<>();
-    new TreeMap<>(answers(entry.what()))
+    new TreeMap<>(answers(entry.event()))
         .forEach(
             (field, value) -> {
               if (value.open() instanceof Value.Text text
@@ -134,10 +134,12 @@ public record SharedTexts(
                 for (int index = 0; index < table.rows().size(); index++) {
                   Map<String, Value> cells = table.rows().get(index);
                   String text =
-                      cells.values().stream().map(Value::words).collect(Collectors.joining("\n"));
+                      cells.values().stream()
+                          .map(Value::displayText)
+                          .collect(Collectors.joining("\n"));
                   passages.add(
                       new SharedPassage(
-                          entry.place(),
+                          entry.sequence(),
                           AuditFields.questionOf(cells).orElse(field),
                           index,
                           text,
@@ -150,13 +152,13 @@ public record SharedTexts(
 
   /** Filing a finding again while it stays shared does not widen its audience. */
   private long sharedSince(JournalEntry entry) {
-    long since = entry.place();
-    if (entry.what() instanceof LearningEvent.FindingClassified latest) {
+    long since = entry.sequence();
+    if (entry.event() instanceof LearningEvent.FindingClassified latest) {
       for (JournalEntry earlier : journal) {
-        if (earlier.place() < entry.place()
-            && earlier.what() instanceof LearningEvent.FindingClassified filed
+        if (earlier.sequence() < entry.sequence()
+            && earlier.event() instanceof LearningEvent.FindingClassified filed
             && filed.finding().equals(latest.finding())) {
-          since = filed.shared() ? Math.min(since, earlier.place()) : entry.place();
+          since = filed.shared() ? Math.min(since, earlier.sequence()) : entry.sequence();
         }
       }
     }
@@ -200,7 +202,7 @@ public record SharedTexts(
   }
 
   SearchScope scope(JournalEntry entry, String field) {
-    JournalEvent event = amended(entry.what()).orElse(entry.what());
+    JournalEvent event = amended(entry.event()).orElse(entry.event());
     Map<CaseRow, CaseIdentifiers> own = new HashMap<>();
     row.ifPresent(found -> own.put(found, request.data().cases().identifiersIn(found, journal)));
     tiedCases(entry, field)
@@ -240,10 +242,10 @@ public record SharedTexts(
    * this audit.
    */
   private Stream<CaseRow> tiedCases(JournalEntry entry, String field) {
-    String item = entry.what() instanceof BusinessEvent.OfItem event ? event.item() : field;
+    String item = entry.event() instanceof BusinessEvent.OfItem event ? event.item() : field;
     Stream<CaseRow> ofItem =
         events(BusinessEvent.ItemRaised.class)
-            .filter(raised -> raised.item().equals(item) || raised.equals(entry.what()))
+            .filter(raised -> raised.item().equals(item) || raised.equals(entry.event()))
             .flatMap(raised -> raised.caseId().stream())
             .flatMap(id -> request.tx().cases().byId(request.partnership(), id).stream());
     Stream<CaseRow> sampled =
@@ -252,7 +254,7 @@ public record SharedTexts(
                 earlier -> earlier.metadata().by().person().equals(entry.metadata().by().person()))
             .flatMap(
                 earlier ->
-                    earlier.what() instanceof ScrutinyAuditEvent.ScrutinySampleTaken sample
+                    earlier.event() instanceof ScrutinyAuditEvent.ScrutinySampleTaken sample
                         ? sample.drawn().stream()
                         : Stream.empty())
             .flatMap(reference -> request.data().caseOf(reference).stream());
@@ -268,18 +270,18 @@ public record SharedTexts(
         new LearningJournal(journal)
             .findings().stream()
                 .flatMap(finding -> filing(finding).stream())
-                .map(JournalEntry::place)
+                .map(JournalEntry::sequence)
                 .collect(Collectors.toSet());
     return KnownEntry.upTo(Instant.MAX, journal).stream()
         .filter(KnownEntry::isActive)
         .map(KnownEntry::entry)
         .filter(entry -> !isReworded(entry))
         .filter(
-            entry -> isShared(entry) && !(entry.what() instanceof LearningEvent.FindingRecorded))
+            entry -> isShared(entry) && !(entry.event() instanceof LearningEvent.FindingRecorded))
         .filter(
             entry ->
-                !(entry.what() instanceof LearningEvent.FindingClassified)
-                    || sharing.contains(entry.place()))
+                !(entry.event() instanceof LearningEvent.FindingClassified)
+                    || sharing.contains(entry.sequence()))
         .toList();
   }
 
@@ -287,17 +289,17 @@ public record SharedTexts(
     return journal.stream()
         .anyMatch(
             later ->
-                later.place() > entry.place()
-                    && later.what() instanceof BusinessEvent.ItemChanged change
-                    && ((entry.what() instanceof BusinessEvent.ItemRaised raised
+                later.sequence() > entry.sequence()
+                    && later.event() instanceof BusinessEvent.ItemChanged change
+                    && ((entry.event() instanceof BusinessEvent.ItemRaised raised
                             && raised.item().equals(change.item()))
-                        || (entry.what() instanceof BusinessEvent.ItemChanged changed
+                        || (entry.event() instanceof BusinessEvent.ItemChanged changed
                             && changed.item().equals(change.item()))));
   }
 
   private Optional<JournalEntry> filing(ReviewFinding finding) {
     return journal.stream()
-        .filter(entry -> entry.what().equals(finding.filed()))
+        .filter(entry -> entry.event().equals(finding.filed()))
         .reduce((earlier, later) -> later);
   }
 
@@ -337,6 +339,7 @@ public record SharedTexts(
   private boolean awaitsCheck(JournalEntry entry) {
     return request.tx().repository(DisclosureRepository.class).tasks(request.partnership()).stream()
         .anyMatch(
-            task -> task.subject().equals(entry.subject().id()) && task.place() == entry.place());
+            task ->
+                task.subject().equals(entry.subject().id()) && task.sequence() == entry.sequence());
   }
 }

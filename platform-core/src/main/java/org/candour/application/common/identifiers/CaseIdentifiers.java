@@ -80,11 +80,11 @@ public record CaseIdentifiers(
     CaseIdentifiers found = none();
     found.references.add(reference);
     for (JournalEntry entry : journal) {
-      if (EventTraits.of(entry.what()).reach().leavesCase()) {
+      if (EventTraits.of(entry.event()).reach().leavesCase()) {
         continue;
       }
-      entry.what().answers().forEach((id, value) -> found.add(id, value.open(), true));
-      agenciesIn(entry.what())
+      entry.event().answers().forEach((id, value) -> found.add(id, value.open(), true));
+      agenciesIn(entry.event())
           .flatMap(id -> Stream.ofNullable(agencies.get(id)))
           .filter(agency -> agency.isOrganisation() || SCHOOL_IN_TEXT.matcher(agency.name()).find())
           .forEach(agency -> found.schools.add(agency.name().replaceFirst(" \\(.*\\)$", "")));
@@ -97,7 +97,7 @@ public record CaseIdentifiers(
   public static CaseIdentifiers ofMatter(List<JournalEntry> journal) {
     CaseIdentifiers subjects = none();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof AuditEvent.AuditSubjectRecorded recorded) {
+      if (entry.event() instanceof AuditEvent.AuditSubjectRecorded recorded) {
         subjects.addAll(of(AuditSubject.of(recorded).number(), List.of(entry), Map.of()));
       }
     }
@@ -153,8 +153,8 @@ public record CaseIdentifiers(
   /** Whether an answer that identified someone has been erased, so that no search can find it. */
   public static boolean anyErased(List<JournalEntry> journal) {
     return journal.stream()
-        .filter(entry -> entry.what().attachedFile().isEmpty())
-        .flatMap(entry -> entry.what().answers().entrySet().stream())
+        .filter(entry -> entry.event().attachedFile().isEmpty())
+        .flatMap(entry -> entry.event().answers().entrySet().stream())
         .anyMatch(
             answer ->
                 answer.getValue().open() instanceof Value.Erased
@@ -164,7 +164,7 @@ public record CaseIdentifiers(
   /** Most frameworks ask for one date, of the death or incident. */
   private static List<PartialDate> fatalIncidents(List<JournalEntry> journal) {
     List<Map.Entry<String, Value>> facts =
-        journal.stream().flatMap(entry -> entry.what().answers().entrySet().stream()).toList();
+        journal.stream().flatMap(entry -> entry.event().answers().entrySet().stream()).toList();
     boolean died =
         facts.stream().anyMatch(fact -> Family.saysDied(fact.getKey(), fact.getValue().open()));
     return facts.stream()

@@ -153,7 +153,7 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
                 .get()
                 .withQualifier(
                     word
-                        + end.get().value().words()
+                        + end.get().value().displayText()
                         + end.get().time().map(time -> " " + time).orElse("")));
       }
     }
@@ -233,7 +233,8 @@ public record CellDateParser(LocalDate today, boolean monthFirst) {
   }
 
   private static CellDate guessed(CellDate date, String text) {
-    return date.withGuess(ImportRow.quote(text) + " is read as " + date.value().words() + ".");
+    return date.withGuess(
+        ImportRow.quote(text) + " is read as " + date.value().displayText() + ".");
   }
 
   private CellDate month(String month, String year) {

@@ -42,15 +42,17 @@ public final class FillColour {
     int red = rgb >> 16;
     int green = (rgb >> 8) & 0xFF;
     int blue = rgb & 0xFF;
-    int most = Math.max(red, Math.max(green, blue));
-    int spread = most - Math.min(red, Math.min(green, blue));
+    int maximum = Math.max(red, Math.max(green, blue));
+    int spread = maximum - Math.min(red, Math.min(green, blue));
     if (spread < GREY_SPREAD) {
       return "grey";
     }
     int hue =
-        most == red
+        maximum == red
             ? 60 * (green - blue) / spread
-            : most == green ? 120 + 60 * (blue - red) / spread : 240 + 60 * (red - green) / spread;
+            : maximum == green
+                ? 120 + 60 * (blue - red) / spread
+                : 240 + 60 * (red - green) / spread;
     return Objects.requireNonNull(HUES.floorEntry(Math.floorMod(hue, 360))).getValue();
   }
 }

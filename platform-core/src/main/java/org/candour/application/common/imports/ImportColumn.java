@@ -64,20 +64,20 @@ public record ImportColumn(
   public static String normaliseValue(String text) {
     // Not a regular expression: an import calls this for every cell and every stored reference.
     String lower = Normalizer.normalize(text, Normalizer.Form.NFKC).toLowerCase(Locale.UK);
-    StringBuilder words = new StringBuilder(lower.length());
+    StringBuilder wording = new StringBuilder(lower.length());
     boolean inWord = false;
     for (int i = 0; i < lower.length(); i = lower.offsetByCodePoints(i, 1)) {
       int c = lower.codePointAt(i);
       boolean kept = isLetterOrNumber(c);
       if (kept) {
-        if (!inWord && !words.isEmpty()) {
-          words.append(' ');
+        if (!inWord && !wording.isEmpty()) {
+          wording.append(' ');
         }
-        words.appendCodePoint(c);
+        wording.appendCodePoint(c);
       }
       inWord = kept;
     }
-    return words.toString();
+    return wording.toString();
   }
 
   private static boolean isLetterOrNumber(int c) {

@@ -51,7 +51,7 @@ public final class DraftRedaction {
 
   private record ErasedAnswer(JournalEvent event, String field, Value value) {}
 
-  private final PartnershipId p;
+  private final PartnershipId partnership;
   private final Store.Tx tx;
   private final List<ErasedAnswer> erased = new ArrayList<>();
   private final Redactor redactor;
@@ -64,10 +64,10 @@ public final class DraftRedaction {
       String subject,
       List<JournalEntry> journal,
       List<Erasure> values) {
-    this.p = partnership;
+    this.partnership = partnership;
     this.tx = tx;
     Map<Long, JournalEvent> events =
-        journal.stream().collect(Collectors.toMap(JournalEntry::place, JournalEntry::what));
+        journal.stream().collect(Collectors.toMap(JournalEntry::sequence, JournalEntry::event));
     for (Erasure erasure : values) {
       JournalEvent event = events.get(erasure.place());
       Value value = event == null ? null : event.answers().get(erasure.field());
@@ -113,7 +113,7 @@ public final class DraftRedaction {
                 answer.event() instanceof MinutesEvent.MinutesSent sent
                     ? tx
                         .repository(ErasureRepository.class)
-                        .draftMinutes(p, sent.meeting())
+                        .draftMinutes(partnership, sent.meeting())
                         .stream()
                         .filter(row -> row.part().equals(answer.field()))
                     : Stream.empty())
@@ -123,13 +123,15 @@ public final class DraftRedaction {
 
   private void planReturn(ReturnKey draft) {
     List<Runnable> writes = new ArrayList<>();
-    for (DraftAnswerRow row : tx.repository(DraftReturnRepository.class).of(p, draft)) {
+    for (DraftAnswerRow row : tx.repository(DraftReturnRepository.class).of(partnership, draft)) {
       Value answer = JournalFormat.readValue(row.content().array());
       boolean copy = isCopy(draft, row.field(), answer);
       Value redacted = copy ? new Value.Text(Redactor.MARKER) : redactor.redact(answer);
       if (copy && !(answer instanceof Value.Text)) {
         writes.add(
-            () -> tx.repository(ErasureRepository.class).deleteDraftAnswer(p, draft, row.field()));
+            () ->
+                tx.repository(ErasureRepository.class)
+                    .deleteDraftAnswer(partnership, draft, row.field()));
       } else if (!redacted.equals(answer)) {
         DraftAnswerRow next =
             new DraftAnswerRow(
@@ -139,15 +141,19 @@ public final class DraftRedaction {
                 row.at(),
                 ByteString.of(JournalFormat.writeValue(redacted)));
         writes.add(
-            () -> requireWritten(tx.repository(DraftReturnRepository.class).put(p, draft, next)));
+            () ->
+                requireWritten(
+                    tx.repository(DraftReturnRepository.class).put(partnership, draft, next)));
       }
     }
     tx.repository(DraftReturnRepository.class)
-        .findApproval(p, draft)
+        .findApproval(partnership, draft)
         .flatMap(this::redactComment)
         .ifPresent(
             row ->
-                writes.add(() -> tx.repository(DraftReturnRepository.class).putApproval(p, row)));
+                writes.add(
+                    () ->
+                        tx.repository(DraftReturnRepository.class).putApproval(partnership, row)));
     drafts.add(new Draft(Kind.DRAFT_RETURN, draft, writes));
   }
 
@@ -181,7 +187,7 @@ public final class DraftRedaction {
         Kind.PRIVATE_NOTE,
         note,
         note.content(),
-        text -> tx.repository(NoteRepository.class).put(p, note.withContent(text)));
+        text -> tx.repository(NoteRepository.class).put(partnership, note.withContent(text)));
   }
 
   private void planMinutes(MinutesTextRow row) {
@@ -190,7 +196,8 @@ public final class DraftRedaction {
         row,
         row.content(),
         text ->
-            requireWritten(tx.repository(DraftMinutesRepository.class).put(p, row.revised(text))));
+            requireWritten(
+                tx.repository(DraftMinutesRepository.class).put(partnership, row.revised(text))));
   }
 
   private void plan(Kind kind, Object row, ByteString content, Consumer<ByteString> write) {

@@ -34,7 +34,7 @@ public final class JournalReader {
   private static JournalEntry withCommitments(JournalSubject subject, StoredEntry stored) {
     EntryContent content = JournalFormat.read(stored.content().array(), stored.format());
     return new JournalEntry(
-        subject, stored.place(), content.stamp(), content.what(), content.verdict());
+        subject, stored.sequence(), content.stamp(), content.what(), content.verdict());
   }
 
   /** Fills in the personal values that have not been erased. */
@@ -47,11 +47,11 @@ public final class JournalReader {
     List<JournalEntry> entries = new ArrayList<>(sealed.size());
     for (JournalEntry stored : sealed) {
       JournalEntry entry = withPersonalValues(stored, open);
-      if (entry.what() instanceof CorrectionEvent.Corrected redaction
+      if (entry.event() instanceof CorrectionEvent.Corrected redaction
           && entry.metadata().by().equals(Actor.SERVICE)) {
         entries.replaceAll(
             earlier ->
-                earlier.place() == redaction.place() ? redacted(earlier, redaction) : earlier);
+                earlier.sequence() == redaction.place() ? redacted(earlier, redaction) : earlier);
       }
       entries.add(entry);
     }
@@ -64,22 +64,22 @@ public final class JournalReader {
    */
   private static JournalEntry redacted(JournalEntry entry, CorrectionEvent.Corrected redaction) {
     Value left = redaction.answers().getOrDefault(redaction.field(), new Value.Erased()).open();
-    Map<String, Value> answers = new HashMap<>(entry.what().answers());
+    Map<String, Value> answers = new HashMap<>(entry.event().answers());
     answers.computeIfPresent(
         redaction.field(),
         (field, value) ->
             value.open() instanceof Value.Erased && !(left instanceof Value.Erased) ? left : value);
-    return entry.withEvent(entry.what().withAnswers(answers));
+    return entry.withEvent(entry.event().withAnswers(answers));
   }
 
   private static JournalEntry withPersonalValues(JournalEntry entry, Map<String, ByteString> open) {
-    Map<String, Value> sealed = entry.what().answers();
+    Map<String, Value> sealed = entry.event().answers();
     if (sealed.isEmpty() || sealed.values().stream().noneMatch(Value.Personal.class::isInstance)) {
       return entry;
     }
     Map<String, Value> answers = new HashMap<>();
     sealed.forEach((id, value) -> answers.put(id, withPersonalValues(value, open)));
-    return entry.withEvent(entry.what().withAnswers(answers).asRead());
+    return entry.withEvent(entry.event().withAnswers(answers).asRead());
   }
 
   private static Value withPersonalValues(Value value, Map<String, ByteString> open) {
@@ -99,16 +99,16 @@ public final class JournalReader {
    */
   public static boolean isIntact(PartnershipId partnership, List<StoredEntry> stored) {
     byte[] previous = HashChain.start();
-    long place = 1;
+    long sequence = 1;
     for (StoredEntry entry : stored) {
       byte[] hash = hash(partnership, entry, previous);
-      if (entry.place() != place
+      if (entry.sequence() != sequence
           || !entry.previous().equals(ByteString.of(previous))
           || !entry.hash().equals(ByteString.of(hash))) {
         return false;
       }
       previous = hash;
-      place++;
+      sequence++;
     }
     return true;
   }
@@ -118,7 +118,7 @@ public final class JournalReader {
         previous,
         partnership.value(),
         entry.subject(),
-        entry.place(),
+        entry.sequence(),
         entry.format(),
         entry.content().array());
   }

@@ -31,7 +31,7 @@ import org.candour.engine.assessment.StepDeadline;
 import org.candour.proof.ByteString;
 
 /** Appends validated entries to a journal and updates the projections that lists read. */
-public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
+public record JournalWriter(PartnershipId partnership, Store.Tx tx, Instant now) {
   /**
    * The pseudo-step of a deadline row that asks the business unit to recheck an entry. No real step
    * has this id.
@@ -75,27 +75,32 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
     ByteString previous = head;
     List<StoredEntry> chained = new ArrayList<>();
     for (JournalEntry entry : entries) {
-      RollingUpgrade.requireReadable(entry.what(), tx);
+      RollingUpgrade.requireReadable(entry.event(), tx);
       StoredEntry stored = stored(id, splitter.split(entry, id, now), previous);
       chained.add(stored);
       previous = stored.hash();
     }
-    tx.journals().append(p, chained, splitter.values());
+    tx.journals().append(partnership, chained, splitter.values());
     return new Appended(chained, splitter.values());
   }
 
   private StoredEntry stored(String id, JournalEntry entry, ByteString previous) {
     byte[] content =
-        JournalFormat.write(new EntryContent(entry.metadata(), entry.what(), entry.verdict()));
+        JournalFormat.write(new EntryContent(entry.metadata(), entry.event(), entry.verdict()));
     byte[] hash =
         HashChain.next(
-            previous.array(), p.value(), id, entry.place(), JournalFormat.NUMBER, content);
+            previous.array(),
+            partnership.value(),
+            id,
+            entry.sequence(),
+            JournalFormat.NUMBER,
+            content);
     boolean dayOnly = entry.metadata().happened().dayOnly();
     return new StoredEntry(
         id,
         entry.subject().kind().name().toLowerCase(Locale.ROOT),
-        entry.place(),
-        StoredNames.of(entry.what().getClass()),
+        entry.sequence(),
+        StoredNames.of(entry.event().getClass()),
         JournalFormat.NUMBER,
         entry.metadata().happened().start(),
         dayOnly ? Optional.of(entry.metadata().happened().day()) : Optional.empty(),
@@ -110,8 +115,8 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
 
   /** Writes the rows of a new case that do not depend on its reference. */
   public void begin(String id, Assessment assessment) {
-    tx.journals().begin(p, id, "case");
-    tx.dueDates().add(p, id, due(assessment));
+    tx.journals().begin(partnership, id, "case");
+    tx.dueDates().add(partnership, id, due(assessment));
   }
 
   public CaseRow openCase(
@@ -121,9 +126,9 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       CaseAccessProjection projection,
       WorkingCalendar calendar) {
     CaseRow row = row(id, assessment, due(assessment), head, calendar);
-    tx.cases().open(p, row);
-    tx.parties().add(p, id, projection);
-    new ProgressProjector(assessment).write(tx, p, row);
+    tx.cases().open(partnership, row);
+    tx.parties().add(partnership, id, projection);
+    new ProgressProjector(assessment).write(tx, partnership, row);
     return row;
   }
 
@@ -135,8 +140,8 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
       WorkingCalendar calendar) {
     List<DueRow> due = due(assessment);
     CaseRow row = row(id, assessment, due, head, calendar);
-    tx.cases().update(p, row, projection, due);
-    new ProgressProjector(assessment).write(tx, p, row);
+    tx.cases().update(partnership, row, projection, due);
+    new ProgressProjector(assessment).write(tx, partnership, row);
   }
 
   private CaseRow row(
@@ -193,7 +198,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         LOOK,
         UNIT,
         0,
-        occurrence(workListItem.place(), before),
+        occurrence(workListItem.sequence(), before),
         before,
         workListItem.referral() ? OPEN : DueRow.AIM);
   }
@@ -205,7 +210,7 @@ public record JournalWriter(PartnershipId p, Store.Tx tx, Instant now) {
         due.step(),
         due.responsibleParty(),
         0,
-        occurrence(due.anchorPlace(), before),
+        occurrence(due.anchorSequence(), before),
         before,
         due.target() ? DueRow.AIM : OPEN);
   }

@@ -42,13 +42,13 @@ final class PersonalDataSplitter {
   /** Returns the entry with commitments in place of its personal values. */
   JournalEntry split(JournalEntry entry, String subject, Instant now) {
     Map<String, Value> sealed = new HashMap<>();
-    JournalEvent event = entry.what().asStored();
+    JournalEvent event = entry.event().asStored();
     event
         .answers()
         .forEach((id, value) -> sealed.put(id, splitValue(id, value, entry, subject, now)));
     return new JournalEntry(
         entry.subject(),
-        entry.place(),
+        entry.sequence(),
         entry.metadata(),
         event.withAnswers(sealed),
         entry.verdict());
@@ -62,10 +62,10 @@ final class PersonalDataSplitter {
         value instanceof Value.Text
             || framework.isPersonal(field)
             || ABSENCE_DATES.contains(field)
-            || entry.what() instanceof FamilyEvent
-            || entry.what() instanceof AuditEvent
-            || entry.what() instanceof ReportEvent.ReportFiguresFrozen
-            || entry.what() instanceof ContactEvent;
+            || entry.event() instanceof FamilyEvent
+            || entry.event() instanceof AuditEvent
+            || entry.event() instanceof ReportEvent.ReportFiguresFrozen
+            || entry.event() instanceof ContactEvent;
     if (!hasPlainContent || !isPersonal) {
       return value;
     }
@@ -74,7 +74,7 @@ final class PersonalDataSplitter {
     byte[] content = JournalFormat.writeValue(value);
     String id = Ids.next(now);
     values.add(
-        StoredValue.of(id, subject, entry.place(), ByteString.of(salt), ByteString.of(content)));
+        StoredValue.of(id, subject, entry.sequence(), ByteString.of(salt), ByteString.of(content)));
     return new Value.Personal(
         id, HexFormat.of().formatHex(HashChain.commitment(salt, content)), value);
   }

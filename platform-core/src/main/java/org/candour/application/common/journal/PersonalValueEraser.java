@@ -25,7 +25,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * <p>The caller must reload the journal afterwards, because entries loaded earlier still contain
  * the erased values.
  */
-public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
+public record PersonalValueEraser(PartnershipId partnership, Store.Tx tx) {
 
   /** Builds the erasure event for a command against the given entries. */
   public static ValuesErased toEvent(ErasureCommand.Erase erase, List<JournalEntry> journal) {
@@ -45,9 +45,9 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
   private static Stream<ErasureCommand.Erase.Answer> expand(
       ErasureCommand.Erase.Answer answer, List<JournalEntry> journal) {
     return journal.stream()
-        .filter(e -> e.place() == answer.place() && e.what().attachedFile().isPresent())
+        .filter(e -> e.sequence() == answer.place() && e.event().attachedFile().isPresent())
         .findFirst()
-        .filter(e -> e.what().answers().containsKey(answer.field()))
+        .filter(e -> e.event().answers().containsKey(answer.field()))
         .map(
             e ->
                 Stream.concat(
@@ -59,26 +59,27 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
 
   /** Returns the answers that name a file as a version of a document, which repeat its hash. */
   private static Stream<ErasureCommand.Erase.Answer> namingFile(
-      long place, List<JournalEntry> journal) {
+      long sequence, List<JournalEntry> journal) {
     return journal.stream()
         .flatMap(
             entry ->
-                entry.what().answers().entrySet().stream()
+                entry.event().answers().entrySet().stream()
                     .filter(
                         answer ->
                             answer.getValue().open() instanceof Value.Document named
-                                && named.entry() == place)
+                                && named.entry() == sequence)
                     .map(
-                        answer -> new ErasureCommand.Erase.Answer(entry.place(), answer.getKey())));
+                        answer ->
+                            new ErasureCommand.Erase.Answer(entry.sequence(), answer.getKey())));
   }
 
   /** Leaves the id empty if there is no such value, so that validation refuses it by field name. */
   private static Erasure erasure(ErasureCommand.Erase.Answer answer, List<JournalEntry> journal) {
     Optional<Value> value =
         journal.stream()
-            .filter(e -> e.place() == answer.place())
+            .filter(e -> e.sequence() == answer.place())
             .findFirst()
-            .flatMap(e -> Optional.ofNullable(e.what().answers().get(answer.field())));
+            .flatMap(e -> Optional.ofNullable(e.event().answers().get(answer.field())));
     return new Erasure(
         answer.place(),
         answer.field(),
@@ -102,19 +103,19 @@ public record PersonalValueEraser(PartnershipId p, Store.Tx tx) {
                         : Stream.empty())
             .toList();
     if (events.stream().anyMatch(PersonalValueEraser::endsCase)) {
-      tx.repository(ErasureRepository.class).deleteDrafts(p, subject);
+      tx.repository(ErasureRepository.class).deleteDrafts(partnership, subject);
     } else {
-      new DraftRedaction(p, tx, subject, journal, values).apply();
+      new DraftRedaction(partnership, tx, subject, journal, values).apply();
     }
     for (Erasure value : values) {
-      if (!tx.journals().erase(p, subject, value.value(), now)) {
+      if (!tx.journals().erase(partnership, subject, value.value(), now)) {
         throw new IllegalStateException("The personal value to erase was not found");
       }
       if (value.field().equals(AttachedFile.HASH)) {
-        tx.repository(FileRepository.class).erase(p, subject, value.place());
+        tx.repository(FileRepository.class).erase(partnership, subject, value.place());
       }
     }
-    tx.journals().eraseCopies(p, subject);
+    tx.journals().eraseCopies(partnership, subject);
   }
 
   private static boolean endsCase(JournalEvent event) {

@@ -46,14 +46,14 @@ public final class RefusalEntry {
       RefusalRow refusal,
       Instant now) {
     Instant recorded = last.map(StoredEntry::recorded).filter(now::isBefore).orElse(now);
-    long place = last.map(StoredEntry::place).orElse(0L) + 1;
+    long sequence = last.map(StoredEntry::sequence).orElse(0L) + 1;
     ByteString previous =
         last.map(StoredEntry::hash).orElseGet(() -> ByteString.of(HashChain.start()));
     byte[] content = write(refusal, recorded, newest);
     return new StoredEntry(
         SUBJECT,
         SUBJECT,
-        place,
+        sequence,
         KIND,
         JournalFormat.NUMBER,
         refusal.at(),
@@ -69,7 +69,7 @@ public final class RefusalEntry {
                 previous.array(),
                 partnership.value(),
                 SUBJECT,
-                place,
+                sequence,
                 JournalFormat.NUMBER,
                 content)));
   }

@@ -20,7 +20,7 @@ import org.candour.domain.tenancy.PartnershipId;
  * <p>An entry is written in the same transaction as the read, so nothing is shown unless it is
  * logged. Identical accesses within the same clock minute share one row.
  */
-public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
+public record AccessLog(PartnershipId partnership, Store.Tx tx, Instant now) {
   private static final int MAX_CAPACITY_LENGTH = 400;
   private static final int MAX_PART_LENGTH = 200;
   private static final String UNKNOWN_USER = "A user with no role in this partnership";
@@ -28,7 +28,12 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
   /** Logs an access to a case. */
   public void logAccess(Caller caller, ReadKind kind, String caseId) {
     write(
-        caller.who(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), false);
+        caller.user(),
+        kind,
+        Optional.of(caseId),
+        "",
+        String.join(", ", caller.capacities()),
+        false);
   }
 
   /** Logs an access to each case in a list. */
@@ -36,9 +41,9 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
     String capacity = String.join(", ", caller.capacities());
     tx.requests()
         .logReads(
-            p,
+            partnership,
             caseIds.stream()
-                .map(id -> row(caller.who(), kind, Optional.of(id), "", capacity, false))
+                .map(id -> row(caller.user(), kind, Optional.of(id), "", capacity, false))
                 .toList());
   }
 
@@ -49,7 +54,7 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
    */
   public void logPaper(Caller caller, String paper, boolean refused, String caseId) {
     String capacity = String.join(", ", caller.capacities());
-    write(caller.who(), ReadKind.PAPER, Optional.of(caseId), paper, capacity, refused);
+    write(caller.user(), ReadKind.PAPER, Optional.of(caseId), paper, capacity, refused);
   }
 
   /**
@@ -60,14 +65,14 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
    */
   public void subjectAccess(Caller caller, String stage, String subject) {
     String capacity = String.join(", ", caller.capacities());
-    write(caller.who(), ReadKind.SUBJECT_ACCESS, Optional.of(subject), stage, capacity, false);
+    write(caller.user(), ReadKind.SUBJECT_ACCESS, Optional.of(subject), stage, capacity, false);
   }
 
   /** Logs an access to the file attached by the entry with the given sequence number. */
-  public void logFile(Caller caller, long place, String caseId) {
+  public void logFile(Caller caller, long sequence, String caseId) {
     String capacity = String.join(", ", caller.capacities());
-    String part = "in entry " + place;
-    write(caller.who(), ReadKind.FILE, Optional.of(caseId), part, capacity, false);
+    String part = "in entry " + sequence;
+    write(caller.user(), ReadKind.FILE, Optional.of(caseId), part, capacity, false);
   }
 
   /**
@@ -75,15 +80,15 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
    * period.
    */
   public void logComparison(Caller caller) {
-    logAccess(caller, ReadKind.COMPARISON, Ids.ofPartnership(p));
+    logAccess(caller, ReadKind.COMPARISON, Ids.ofPartnership(partnership));
   }
 
   /** Logs an access to the partnership's list of refusals. */
   public void logRefusalList(Caller caller) {
     write(
-        caller.who(),
+        caller.user(),
         ReadKind.READINGS,
-        Optional.of(Ids.ofPartnership(p)),
+        Optional.of(Ids.ofPartnership(partnership)),
         "what was refused",
         String.join(", ", caller.capacities()),
         false);
@@ -92,7 +97,7 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
   /** Logs an access to the partnership's own journal, which has the given id. */
   public void logPeopleJournal(Caller caller, String journal) {
     write(
-        caller.who(),
+        caller.user(),
         ReadKind.PEOPLE,
         Optional.of(journal),
         "",
@@ -103,14 +108,14 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
   /** Logs that a member of the partnership was refused access to a case. */
   public void logRefused(Caller caller, ReadKind kind, String caseId) {
     write(
-        caller.who(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), true);
+        caller.user(), kind, Optional.of(caseId), "", String.join(", ", caller.capacities()), true);
   }
 
   /**
    * Logs that a user with no role in the partnership was refused, against the case if it exists.
    */
   void logRefused(TenantUser user, ReadKind kind, Optional<String> caseId) {
-    write(user, kind, caseId.or(() -> Optional.of(Ids.ofPartnership(p))), "", "", true);
+    write(user, kind, caseId.or(() -> Optional.of(Ids.ofPartnership(partnership))), "", "", true);
   }
 
   private void write(
@@ -120,7 +125,7 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
       String part,
       String capacity,
       boolean refused) {
-    tx.requests().logRead(p, row(user, kind, caseId, part, capacity, refused));
+    tx.requests().logRead(partnership, row(user, kind, caseId, part, capacity, refused));
   }
 
   private AccessLogRow row(
@@ -157,17 +162,18 @@ public record AccessLog(PartnershipId p, Store.Tx tx, Instant now) {
   public ListRows.Page<ListRows.AccessLogRow> of(
       String caseId, int number, Map<String, String> names) {
     List<ListRows.AccessLogRow> rows =
-        tx.requests().reads(p, caseId, number).stream()
+        tx.requests().reads(partnership, caseId, number).stream()
             .map(
                 r ->
                     new ListRows.AccessLogRow(
                         r.at(),
                         names.getOrDefault(r.person().value(), UNKNOWN_USER),
                         r.capacity(),
-                        r.what(),
+                        r.kind(),
                         r.part(),
                         r.refused()))
             .toList();
-    return new ListRows.Page<>(rows, number, PageOfCases.SIZE, tx.requests().countReads(p, caseId));
+    return new ListRows.Page<>(
+        rows, number, PageOfCases.SIZE, tx.requests().countReads(partnership, caseId));
   }
 }

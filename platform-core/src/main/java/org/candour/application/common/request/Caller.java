@@ -22,7 +22,7 @@ import org.candour.engine.validation.Authority;
  * @param scrutinises whether they are a scrutineer or hold a post that audits decisions
  */
 public record Caller(
-    TenantUser who,
+    TenantUser user,
     String name,
     List<String> capacities,
     Set<String> agencies,
@@ -35,7 +35,7 @@ public record Caller(
 
   /** Creates a caller who has the scrutiny pages only if they are a scrutineer. */
   public Caller(
-      TenantUser who,
+      TenantUser user,
       String name,
       List<String> capacities,
       Set<String> agencies,
@@ -45,7 +45,7 @@ public record Caller(
       boolean closed,
       PrimaryRole role) {
     this(
-        who,
+        user,
         name,
         capacities,
         agencies,

@@ -67,8 +67,8 @@ final class ClosedPartnershipPolicy {
           .stream()
           .anyMatch(
               entry ->
-                  entry.place() == withdrawal.place()
-                      && entry.what() instanceof AppointmentEvent.Appointed);
+                  entry.sequence() == withdrawal.place()
+                      && entry.event() instanceof AppointmentEvent.Appointed);
     }
     return REMOVE_ACCESS.contains(command.getClass())
         || REMOVE_DATA.contains(command.getClass())

@@ -29,16 +29,16 @@ import org.candour.proof.ByteString;
  *
  * @param fileTexts for checking a file that it attaches, and for finding copies of what it erases
  */
-public record CommandContext(RequestContext request, CommandOptions terms, FileTexts fileTexts) {
+public record CommandContext(RequestContext request, CommandOptions options, FileTexts fileTexts) {
   /** The id of the answer that stores the reason for overriding a rule. */
   private static final String WHY = "why";
 
-  public CommandContext(RequestContext request, CommandOptions terms) {
-    this(request, terms, FileTexts.NONE);
+  public CommandContext(RequestContext request, CommandOptions options) {
+    this(request, options, FileTexts.NONE);
   }
 
   public CommandContext withNamesChecked(boolean checked) {
-    return new CommandContext(request, terms.withNamesChecked(checked));
+    return new CommandContext(request, options.withNamesChecked(checked));
   }
 
   public Caller caller() {
@@ -68,36 +68,36 @@ public record CommandContext(RequestContext request, CommandOptions terms, FileT
   /** Returns a context that sees the people and organisations this command has added so far. */
   public CommandContext reloaded() {
     PartnershipData data = data().reloaded(now());
-    Caller caller = Caller.of(caller().who(), data, now()).orElseThrow();
-    return new CommandContext(new RequestContext(caller, data, tx(), now()), terms);
+    Caller caller = Caller.of(caller().user(), data, now()).orElseThrow();
+    return new CommandContext(new RequestContext(caller, data, tx(), now()), options);
   }
 
   public EventTime happened() {
-    return terms.happened().orElse(new AtInstant(now()));
+    return options.happened().orElse(new AtInstant(now()));
   }
 
-  public Proposal proposal(List<JournalEvent> what) {
+  public Proposal proposal(List<JournalEvent> events) {
     Actor actor = new Actor(person(), caller().capacities().stream().findFirst().orElse("no role"));
     return new Proposal(
-        what.stream().map(this::withReason).toList(),
+        events.stream().map(this::withReason).toList(),
         happened(),
         now(),
         actor,
-        terms.basis(),
-        terms.why(),
-        terms.strictness(),
-        terms.isUndated());
+        options.basis(),
+        options.why(),
+        options.strictness(),
+        options.isUndated());
   }
 
   /**
    * Adds the reason as an answer, so that like other free text it is stored outside the journal.
    */
   private JournalEvent withReason(JournalEvent event) {
-    if (terms.why().isEmpty() || event instanceof ReviewEvent.FactsRecorded) {
+    if (options.why().isEmpty() || event instanceof ReviewEvent.FactsRecorded) {
       return event;
     }
     Map<String, Value> answers = new HashMap<>(event.answers());
-    answers.put(WHY, new Value.Text(terms.why().get()));
+    answers.put(WHY, new Value.Text(options.why().get()));
     return event.withAnswers(answers);
   }
 
@@ -129,7 +129,7 @@ public record CommandContext(RequestContext request, CommandOptions terms, FileT
    */
   public boolean isStale(Command command, ByteString head) {
     return command.requiresVersionCheck()
-        && terms.seen().isPresent()
-        && !terms.seen().get().equals(JournalWriter.tag(head).hex());
+        && options.seen().isPresent()
+        && !options.seen().get().equals(JournalWriter.tag(head).hex());
   }
 }

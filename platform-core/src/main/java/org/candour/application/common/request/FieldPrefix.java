@@ -27,7 +27,7 @@ public final class FieldPrefix {
   private static Reason prefixed(String prefix, Reason reason) {
     return new Reason(
         reason.kind(),
-        reason.says(),
+        reason.message(),
         reason.remedy(),
         reason.rule(),
         reason.field().map(field -> prefix + field));

@@ -93,13 +93,13 @@ public final class ListRows {
   /**
    * Where a search matched a case.
    *
-   * @param place the matching entry; 0 for a match elsewhere
+   * @param sequence the matching entry; 0 for a match elsewhere
    * @param title what matched, in words; empty for a name
    * @param meeting the meeting whose minutes match
    */
   public record Found(
       Source source,
-      long place,
+      long sequence,
       String title,
       Optional<org.candour.application.common.store.MeetingRow> meeting) {
     /** The kinds of text that are searched. */
@@ -121,8 +121,8 @@ public final class ListRows {
     }
 
     /** In an entry. */
-    public static Found in(long place, String title) {
-      return new Found(Source.ENTRY, place, title, Optional.empty());
+    public static Found in(long sequence, String title) {
+      return new Found(Source.ENTRY, sequence, title, Optional.empty());
     }
 
     /** In the notes on the case's item in a meeting's minutes. */
@@ -143,7 +143,7 @@ public final class ListRows {
    * @param reference the case reference; empty for recurring work outside any case
    * @param outside the body, for recurring work outside any case
    * @param closed the reason its last day is not a working day; empty if it is one
-   * @param stands a status text, if the due date alone does not convey the status
+   * @param status a status text, if the due date alone does not convey the status
    * @param unassignedReason a warning that no one is appointed to do the work; otherwise empty
    * @param task the task within its case; empty if it belongs to no case
    */
@@ -158,7 +158,7 @@ public final class ListRows {
       boolean mine,
       Optional<Outside> outside,
       Optional<String> closed,
-      Optional<String> stands,
+      Optional<String> status,
       Optional<String> unassignedReason,
       Optional<Task> task) {
     /** Creates a row that is not linked to a step of a case. */
@@ -173,7 +173,7 @@ public final class ListRows {
         boolean mine,
         Optional<Outside> outside,
         Optional<String> closed,
-        Optional<String> stands,
+        Optional<String> status,
         Optional<String> nobody) {
       this(
           reference,
@@ -186,7 +186,7 @@ public final class ListRows {
           mine,
           outside,
           closed,
-          stands,
+          status,
           nobody,
           Optional.empty());
     }
@@ -218,7 +218,7 @@ public final class ListRows {
 
     /** Returns a copy with the reason its last day is not a working day. */
     public WorkRow closed(Optional<String> why) {
-      return with(why, stands, unassignedReason, task);
+      return with(why, status, unassignedReason, task);
     }
 
     /** Returns a copy with a status text. */
@@ -227,20 +227,20 @@ public final class ListRows {
     }
 
     /** Returns a copy with a warning that no one is appointed to do the work. */
-    public WorkRow unassignedReason(Optional<String> says) {
-      return with(closed, stands, says, task);
+    public WorkRow unassignedReason(Optional<String> message) {
+      return with(closed, status, message, task);
     }
 
     /** Returns a copy linked to a task in its case. */
     public WorkRow of(Task task) {
-      return with(closed, stands, unassignedReason, Optional.of(task));
+      return with(closed, status, unassignedReason, Optional.of(task));
     }
 
     private WorkRow with(
-        Optional<String> why, Optional<String> how, Optional<String> says, Optional<Task> task) {
+        Optional<String> why, Optional<String> how, Optional<String> message, Optional<Task> task) {
       return new WorkRow(
           reference, title, stepName, rule, owesName, dueBefore, overdue, mine, outside, why, how,
-          says, task);
+          message, task);
     }
   }
 
@@ -322,10 +322,10 @@ public final class ListRows {
   /**
    * A meeting record in a case that the user has not yet confirmed.
    *
-   * @param place the sequence number of the entry that depends on the meeting
+   * @param sequence the sequence number of the entry that depends on the meeting
    * @param waits whether that entry takes effect only once confirmed
    */
-  public record ToConfirm(String reference, long place, Instant recorded, boolean waits) {}
+  public record ToConfirm(String reference, long sequence, Instant recorded, boolean waits) {}
 
   /**
    * A row in the meeting list.
@@ -348,7 +348,7 @@ public final class ListRows {
    * @param part a description of the part accessed; empty for the whole case
    */
   public record AccessLogRow(
-      Instant at, String name, String capacity, ReadKind what, String part, boolean refused) {}
+      Instant at, String name, String capacity, ReadKind kind, String part, boolean refused) {}
 
   /**
    * The counts at the top of the work list. On a page, a value above {@link #COUNT_CAP} means only

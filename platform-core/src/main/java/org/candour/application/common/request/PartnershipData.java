@@ -49,7 +49,7 @@ import org.candour.proof.ByteString;
  * read only once.
  */
 public final class PartnershipData {
-  private final PartnershipId p;
+  private final PartnershipId partnershipId;
   private final Store.Tx tx;
   private final FrameworkHistory history;
   private final WorkingCalendar calendar;
@@ -80,7 +80,7 @@ public final class PartnershipData {
       Store.Tx tx,
       ReferenceDataCache referenceDataCache,
       ReferenceData data) {
-    this.p = partnership;
+    this.partnershipId = partnership;
     this.tx = tx;
     this.history = data.history();
     this.calendar = withMeetings(data.calendar(), calendarsRead(history.versions().stream()));
@@ -95,13 +95,14 @@ public final class PartnershipData {
     this.contacts = data.contacts();
     this.accounts = data.accounts();
     this.referenceDataCache = referenceDataCache;
-    this.cases = new CaseLoader(p, tx, this, referenceDataCache);
+    this.cases = new CaseLoader(partnershipId, tx, this, referenceDataCache);
     this.versions = version -> referenceDataCache.calendar(data.region(), version);
   }
 
   /** Returns a new view that includes this transaction's changes to people and organisations. */
   PartnershipData reloaded(java.time.Instant now) {
-    return new PartnershipData(p, tx, referenceDataCache, referenceDataCache.uncached(p, tx, now));
+    return new PartnershipData(
+        partnershipId, tx, referenceDataCache, referenceDataCache.uncached(partnershipId, tx, now));
   }
 
   public CaseLoader cases() {
@@ -152,7 +153,7 @@ public final class PartnershipData {
       return days;
     }
     Map<String, List<LocalDate>> all = new HashMap<>();
-    Map<String, List<java.time.Instant>> calendars = tx.meetings().calendar(p);
+    Map<String, List<java.time.Instant>> calendars = tx.meetings().calendar(partnershipId);
     bodies.forEach(
         body ->
             all.put(
@@ -197,30 +198,34 @@ public final class PartnershipData {
     if (subject.kind() == JournalSubject.Kind.CASE) {
       return uncached(subject, id);
     }
-    Journal sealed = referenceDataCache.sharedJournals().load(p, subject, id, tx.journals());
+    Journal sealed =
+        referenceDataCache.sharedJournals().load(partnershipId, subject, id, tx.journals());
     return sealed.entries().isEmpty() ? sealed : withPersonalValues(sealed, id);
   }
 
   /** Returns a body's or the partnership's entries as if every personal value had been erased. */
   public List<JournalEntry> withoutPersonalValues(JournalSubject subject, String id) {
     return JournalReader.withPersonalValues(
-        referenceDataCache.sharedJournals().load(p, subject, id, tx.journals()).entries(),
+        referenceDataCache
+            .sharedJournals()
+            .load(partnershipId, subject, id, tx.journals())
+            .entries(),
         List.of());
   }
 
   private Journal uncached(JournalSubject subject, String id) {
-    List<StoredEntry> stored = tx.journals().of(p, id);
+    List<StoredEntry> stored = tx.journals().of(partnershipId, id);
     if (stored.isEmpty()) {
       return Journal.empty();
     }
-    List<StoredValue> values = tx.journals().values(p, id);
+    List<StoredValue> values = tx.journals().values(partnershipId, id);
     ByteString head = stored.get(stored.size() - 1).hash();
     return new Journal(JournalReader.read(subject, stored, values), head);
   }
 
   private Journal withPersonalValues(Journal sealed, String id) {
     return new Journal(
-        JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(p, id)),
+        JournalReader.withPersonalValues(sealed.entries(), tx.journals().values(partnershipId, id)),
         sealed.head());
   }
 
@@ -247,15 +252,15 @@ public final class PartnershipData {
       List<JournalEntry> journal,
       List<JournalEvent> events,
       java.time.Instant now) {
-    new PersonalValueEraser(p, tx).remove(subject, journal, events, now);
+    new PersonalValueEraser(partnershipId, tx).remove(subject, journal, events, now);
     cases.erased(subject);
   }
 
   /** Finds a case by its exact reference or by a loosely typed form of it. */
   public Optional<CaseRow> caseOf(String reference) {
     return tx.cases()
-        .byReference(p, reference)
-        .or(() -> tx.cases().byReference(p, normaliseReference(reference)));
+        .byReference(partnershipId, reference)
+        .or(() -> tx.cases().byReference(partnershipId, normaliseReference(reference)));
   }
 
   /** Normalises a typed reference, or a prefix of one, to its stored form. */
@@ -271,8 +276,8 @@ public final class PartnershipData {
   private CaseReferenceNormaliser references() {
     return new CaseReferenceNormaliser(
         Stream.concat(
-                history.versions().stream().map(f -> referencePrefix(p, f)),
-                Stream.of(p.value().toUpperCase(Locale.ROOT)))
+                history.versions().stream().map(f -> referencePrefix(partnershipId, f)),
+                Stream.of(partnershipId.value().toUpperCase(Locale.ROOT)))
             .distinct()
             .toList());
   }
@@ -292,7 +297,7 @@ public final class PartnershipData {
       String body, Journal journal, Optional<String> meeting, java.time.Instant now) {
     Map<String, BodyFile.CaseSummary> cases = new HashMap<>();
     for (JournalEntry entry : journal.entries()) {
-      if (entry.what() instanceof ItemListed listed
+      if (entry.event() instanceof ItemListed listed
           && meeting.map(listed.meeting()::equals).orElse(false)) {
         cases.computeIfAbsent(listed.caseId(), id -> summary(id, now));
       }
@@ -301,7 +306,7 @@ public final class PartnershipData {
         && journal.entries().stream()
             .anyMatch(
                 entry ->
-                    entry.what() instanceof BusinessEvent.ItemRaised raised
+                    entry.event() instanceof BusinessEvent.ItemRaised raised
                         && raised.caseId().isPresent())) {
       new BusinessAgenda(body, journal.entries(), history)
           .at(meeting.get()).stream()
@@ -364,7 +369,7 @@ public final class PartnershipData {
 
   public Map<String, String> names() {
     if (names.isEmpty()) {
-      names = Optional.of(ReferenceDataCache.names(p, tx));
+      names = Optional.of(ReferenceDataCache.names(partnershipId, tx));
     }
     return names.get();
   }

@@ -27,11 +27,11 @@ import org.candour.engine.meetings.MeetingStatus;
 public record RequestContext(Caller caller, PartnershipData data, Store.Tx tx, Instant now) {
 
   public PartnershipId partnership() {
-    return caller.who().partnership();
+    return caller.user().partnership();
   }
 
   public PersonId person() {
-    return caller.who().person();
+    return caller.user().person();
   }
 
   /** Returns the caller's roles, as far as they determine access to cases. */

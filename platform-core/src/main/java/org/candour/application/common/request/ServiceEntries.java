@@ -26,10 +26,11 @@ import org.candour.engine.assessment.CaseFile;
  * Appends entries that the engine does not validate, because they only record or complete a
  * decision that is already authorised.
  */
-public record ServiceEntries(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+public record ServiceEntries(
+    PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   /** Appends an entry, and updates its case's projections. */
   public void append(String id, JournalEntry entry) {
-    new JournalWriter(p, tx, now)
+    new JournalWriter(partnership, tx, now)
         .append(id, List.of(entry), data.journal(entry.subject(), id).head(), framework());
     if (entry.subject().kind() == JournalSubject.Kind.CASE) {
       data.cases().markChanged(id);
@@ -39,7 +40,10 @@ public record ServiceEntries(PartnershipId p, Store.Tx tx, PartnershipData data,
 
   /** Appends events in the service's own name. */
   public void append(
-      JournalSubject subject, String id, PartnershipData.Journal journal, List<JournalEvent> what) {
+      JournalSubject subject,
+      String id,
+      PartnershipData.Journal journal,
+      List<JournalEvent> events) {
     List<JournalEntry> before = journal.entries();
     Instant last = before.isEmpty() ? now : before.get(before.size() - 1).metadata().recorded();
     Instant at = last.isAfter(now) ? last : now;
@@ -53,12 +57,12 @@ public record ServiceEntries(PartnershipId p, Store.Tx tx, PartnershipData data,
             framework.version(),
             data.calendar().version());
     List<JournalEntry> entries = new ArrayList<>();
-    for (JournalEvent event : what) {
+    for (JournalEvent event : events) {
       entries.add(
           new JournalEntry(
               subject, before.size() + entries.size() + 1L, metadata, event, Verdict.plain()));
     }
-    new JournalWriter(p, tx, now).append(id, entries, journal.head(), framework);
+    new JournalWriter(partnership, tx, now).append(id, entries, journal.head(), framework);
   }
 
   /** Returns the version in force, or the first version if none is in force yet. */
@@ -71,7 +75,7 @@ public record ServiceEntries(PartnershipId p, Store.Tx tx, PartnershipData data,
   public void reproject(String id, PartnershipData.Journal left) {
     CaseFile caseFile = data.asCaseFile(id, left);
     Assessment after = Engine.assess(caseFile, now, now);
-    new JournalWriter(p, tx, now)
+    new JournalWriter(partnership, tx, now)
         .updateCase(
             id,
             after,

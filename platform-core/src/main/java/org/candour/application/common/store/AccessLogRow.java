@@ -16,7 +16,7 @@ public record AccessLogRow(
     String id,
     PersonId person,
     Instant at,
-    ReadKind what,
+    ReadKind kind,
     Optional<String> subject,
     String part,
     String capacity,

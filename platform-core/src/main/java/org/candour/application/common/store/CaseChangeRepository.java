@@ -16,10 +16,10 @@ public interface CaseChangeRepository {
   ChangedCases newest(PartnershipId partnership);
 
   /**
-   * Returns up to {@code most} cases that the caller has access to and that have a higher change
+   * Returns up to {@code maximum} cases that the caller has access to and that have a higher change
    * number.
    */
-  ChangedCases since(PartnershipId partnership, AccessScope scope, long number, int most);
+  ChangedCases since(PartnershipId partnership, AccessScope scope, long number, int maximum);
 
   /** Restarts the feed, which invalidates all earlier cursors. */
   void restart(PartnershipId partnership, String began);

@@ -29,8 +29,10 @@ public interface CasePartyRepository {
 
   /** Returns the pending access requests in cases that the caller has access to, oldest first. */
   List<AccessRequestRow> pendingAccessRequests(
-      PartnershipId partnership, AccessScope scope, int most);
+      PartnershipId partnership, AccessScope scope, int maximum);
 
-  /** Returns up to {@code most} cases whose parties have not been projected yet, oldest first. */
-  List<String> casesWithoutParties(PartnershipId partnership, int most);
+  /**
+   * Returns up to {@code maximum} cases whose parties have not been projected yet, oldest first.
+   */
+  List<String> casesWithoutParties(PartnershipId partnership, int maximum);
 }

@@ -35,20 +35,20 @@ public interface CaseRepository {
   List<CaseRow> received(PartnershipId partnership, Instant from, Instant to);
 
   /**
-   * Returns up to {@code most} open cases after this id, in id order. For building projections
+   * Returns up to {@code maximum} open cases after this id, in id order. For building projections
    * only, not for lists shown to users.
    */
-  List<CaseRow> openAfter(PartnershipId partnership, String id, int most);
+  List<CaseRow> openAfter(PartnershipId partnership, String id, int maximum);
 
   /**
-   * Returns up to {@code most} open cases after this id, in id order, whose dates were calculated
-   * with a different calendar.
+   * Returns up to {@code maximum} open cases after this id, in id order, whose dates were
+   * calculated with a different calendar.
    */
   List<CaseRow> withOutdatedCalendar(
-      PartnershipId partnership, String calendar, String id, int most);
+      PartnershipId partnership, String calendar, String id, int maximum);
 
   /** Returns the cases whose subject has not been projected yet, oldest first. */
-  List<CaseRow> withoutProjectedSubject(PartnershipId partnership, int most);
+  List<CaseRow> withoutProjectedSubject(PartnershipId partnership, int maximum);
 
   /** Stores whether a case is on hold, and whether it is erased as of its last update. */
   void updateRetention(PartnershipId partnership, String id, boolean held, boolean erased);
@@ -101,13 +101,13 @@ public interface CaseRepository {
   /** Returns the same page without counting the cases. */
   List<CaseRow> page(PartnershipId partnership, AccessScope scope, CaseFilter filter, int number);
 
-  /** Counts the matching cases, stopping at {@code most}. */
-  long countUpTo(PartnershipId partnership, AccessScope scope, CaseFilter filter, long most);
+  /** Counts the matching cases, stopping at {@code maximum}. */
+  long countUpTo(PartnershipId partnership, AccessScope scope, CaseFilter filter, long maximum);
 
   /**
-   * Keyset pagination: returns up to {@code most} cases older than the one with this id, or the
+   * Keyset pagination: returns up to {@code maximum} cases older than the one with this id, or the
    * newest cases if the id is empty.
    */
   List<CaseRow> older(
-      PartnershipId partnership, AccessScope scope, CaseFilter filter, String id, int most);
+      PartnershipId partnership, AccessScope scope, CaseFilter filter, String id, int maximum);
 }

@@ -14,10 +14,10 @@ public interface ConfirmationRepository {
   void replace(PartnershipId partnership, String caseId, List<UnconfirmedAttendanceRow> rows);
 
   /**
-   * Returns up to {@code most} of a person's rows since an instant, newest first.
+   * Returns up to {@code maximum} of a person's rows since an instant, newest first.
    *
    * @param confirms whether to also include every attendance that is awaiting confirmation
    */
   List<UnconfirmedAttendanceRow> of(
-      PartnershipId partnership, PersonId person, boolean confirms, Instant since, int most);
+      PartnershipId partnership, PersonId person, boolean confirms, Instant since, int maximum);
 }

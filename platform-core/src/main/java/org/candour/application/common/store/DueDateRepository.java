@@ -25,8 +25,8 @@ public interface DueDateRepository {
   /** Counts the matching deadlines in cases that the caller has access to. */
   long count(PartnershipId partnership, AccessScope scope, DueFilter filter);
 
-  /** Like {@link #count}, but stops at {@code most}. */
-  long countUpTo(PartnershipId partnership, AccessScope scope, DueFilter filter, long most);
+  /** Like {@link #count}, but stops at {@code maximum}. */
+  long countUpTo(PartnershipId partnership, AccessScope scope, DueFilter filter, long maximum);
 
   /** The earliest deadline that the user may see in each of these cases, by case id. */
   Map<String, Instant> earliest(PartnershipId partnership, AccessScope scope, List<String> caseIds);
@@ -37,7 +37,7 @@ public interface DueDateRepository {
    */
   List<DueItem> list(PartnershipId partnership, AccessScope scope, DueFilter filter, int number);
 
-  /** Like {@link #list}, but returns up to {@code most} deadlines from offset {@code offset}. */
+  /** Like {@link #list}, but returns up to {@code maximum} deadlines from offset {@code offset}. */
   List<DueItem> next(
-      PartnershipId partnership, AccessScope scope, DueFilter filter, long offset, int most);
+      PartnershipId partnership, AccessScope scope, DueFilter filter, long offset, int maximum);
 }

@@ -14,10 +14,12 @@ public interface JournalRepository {
   List<StoredEntry> of(PartnershipId partnership, String subject);
 
   /** Returns the entries after a sequence number. */
-  List<StoredEntry> after(PartnershipId partnership, String subject, long place);
+  List<StoredEntry> after(PartnershipId partnership, String subject, long sequence);
 
-  /** Returns up to {@code most} entries, newest first, skipping the {@code offset} most recent. */
-  List<StoredEntry> newest(PartnershipId partnership, String subject, int most, long offset);
+  /**
+   * Returns up to {@code maximum} entries, newest first, skipping the {@code offset} most recent.
+   */
+  List<StoredEntry> newest(PartnershipId partnership, String subject, int maximum, long offset);
 
   /** Returns the entries of several subjects, ordered by subject and sequence number. */
   List<StoredEntry> ofAll(PartnershipId partnership, Collection<String> subjects);

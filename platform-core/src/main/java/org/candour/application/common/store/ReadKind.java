@@ -24,14 +24,14 @@ public enum ReadKind {
   SUBJECT_ACCESS("Subject access request"),
   ACTIONS("Actions");
 
-  private final String words;
+  private final String displayText;
 
-  ReadKind(String words) {
-    this.words = words;
+  ReadKind(String text) {
+    this.displayText = text;
   }
 
   /** Returns the display label. */
-  public String words() {
-    return words;
+  public String displayText() {
+    return displayText;
   }
 }

@@ -20,10 +20,10 @@ public interface RequestRepository {
       PartnershipId partnership, PersonId person, String operation, String key, StoredReply reply);
 
   /**
-   * Returns up to {@code most} refusals that predate the refusal hash chain, newest first, skipping
-   * the {@code offset} most recent.
+   * Returns up to {@code maximum} refusals that predate the refusal hash chain, newest first,
+   * skipping the {@code offset} most recent.
    */
-  List<RefusalRow> unchainedRefusals(PartnershipId partnership, int most, long offset);
+  List<RefusalRow> unchainedRefusals(PartnershipId partnership, int maximum, long offset);
 
   /** Counts the refusals that predate the refusal hash chain. */
   long countUnchained(PartnershipId partnership);

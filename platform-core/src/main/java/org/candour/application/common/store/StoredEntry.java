@@ -11,7 +11,7 @@ import org.candour.proof.ByteString;
  *
  * @param subject the 26-character id of the case, body, audit or partnership that owns the journal
  * @param subjectKind the kind of subject ("case", "body", "partnership"), constant within a journal
- * @param place the sequence number, from 1 and without gaps
+ * @param sequence the sequence number, from 1 and without gaps
  * @param kind the event type
  * @param format the serialisation format version, so that old content stays readable
  * @param happenedFrom when the event occurred, or the start of the day if only the date is known
@@ -24,7 +24,7 @@ import org.candour.proof.ByteString;
 public record StoredEntry(
     String subject,
     String subjectKind,
-    long place,
+    long sequence,
     String kind,
     int format,
     Instant happenedFrom,

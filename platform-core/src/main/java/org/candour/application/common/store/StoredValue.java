@@ -10,14 +10,14 @@ import org.candour.proof.ByteString;
 public record StoredValue(
     String id,
     String subject,
-    long place,
+    long sequence,
     Optional<ByteString> salt,
     Optional<ByteString> content,
     Optional<Instant> erasedAt) {
 
   public static StoredValue of(
-      String id, String subject, long place, ByteString salt, ByteString content) {
+      String id, String subject, long sequence, ByteString salt, ByteString content) {
     return new StoredValue(
-        id, subject, place, Optional.of(salt), Optional.of(content), Optional.empty());
+        id, subject, sequence, Optional.of(salt), Optional.of(content), Optional.empty());
   }
 }

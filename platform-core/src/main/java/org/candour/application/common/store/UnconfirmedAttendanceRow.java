@@ -6,9 +6,9 @@ import org.candour.domain.tenancy.PersonId;
 /**
  * A recorded meeting attendance that the person has not yet confirmed or disputed.
  *
- * @param place the sequence number of the case entry that relies on the meeting
+ * @param sequence the sequence number of the case entry that relies on the meeting
  * @param at when it was recorded
  * @param waits whether it counts only after confirmation
  */
 public record UnconfirmedAttendanceRow(
-    String caseId, PersonId person, long place, Instant at, boolean waits) {}
+    String caseId, PersonId person, long sequence, Instant at, boolean waits) {}

@@ -57,7 +57,7 @@ public record AgendaRaiser(CommandContext context) {
       String caseId, Assessment assessment, List<JournalEntry> appended) {
     for (JournalEntry entry : appended) {
       if (entry.effective()
-          && entry.what() instanceof ActionPlanEvent.ImpactChecked check
+          && entry.event() instanceof ActionPlanEvent.ImpactChecked check
           && check.result() == ActionPlanEvent.ImpactChecked.Result.UNCHANGED) {
         assessment
             .plan()
@@ -115,7 +115,7 @@ public record AgendaRaiser(CommandContext context) {
       AgendaItem.Listing listing, Set<String> reviews, List<JournalEntry> journal) {
     return KnownEntry.upTo(Instant.MAX, journal).stream()
         .filter(KnownEntry::isActive)
-        .flatMap(entry -> completion(entry.what()).stream())
+        .flatMap(entry -> completion(entry.event()).stream())
         .filter(done -> reviews.contains(done.review()) && done.step().equals(listing.step()))
         .filter(done -> listing.outcome().isEmpty() || listing.outcome().equals(done.outcome()))
         .count();

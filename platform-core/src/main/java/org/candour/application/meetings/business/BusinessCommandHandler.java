@@ -146,7 +146,7 @@ record BusinessCommandHandler(
               Optional.of(view.meeting().body()),
               details(item.details().title(), close.note(), ""));
       new BodyJournal(
-              new CommandContext(context.request(), context.terms().forFollowUp()),
+              new CommandContext(context.request(), context.options().forFollowUp()),
               close.to().orElseThrow())
           .add("", referral);
     }
@@ -178,7 +178,7 @@ record BusinessCommandHandler(
                 .skip(before.entries().size())
                 .flatMap(
                     entry ->
-                        entry.what() instanceof ActionPlanEvent.ActionAgreed agreed
+                        entry.event() instanceof ActionPlanEvent.ActionAgreed agreed
                             ? Stream.of(agreed.action())
                             : Stream.empty())
                 .collect(Collectors.toSet());
@@ -220,7 +220,7 @@ record BusinessCommandHandler(
         texts(Map.of(BusinessEvent.WORDING, motion.wording())));
   }
 
-  private Corrected withdrawal(long place) {
+  private Corrected withdrawal(long sequence) {
     Stream<Long> ofItems =
         view.items().stream()
             .map(BusinessView.Item::item)
@@ -228,14 +228,14 @@ record BusinessCommandHandler(
                 item ->
                     Stream.concat(
                         item.entries().stream().map(KnownEntry::entry), item.papers().stream()))
-            .map(JournalEntry::place);
-    if (Stream.concat(ofItems, view.questions().stream().map(BusinessAgenda.Question::place))
-        .noneMatch(own -> own == place)) {
+            .map(JournalEntry::sequence);
+    if (Stream.concat(ofItems, view.questions().stream().map(BusinessAgenda.Question::sequence))
+        .noneMatch(own -> own == sequence)) {
       throw refused(
           Reason.integrity("place", "That entry is not part of this meeting’s business."));
     }
     return new Corrected(
-        place, Corrected.WITHDRAWN, Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)));
+        sequence, Corrected.WITHDRAWN, Map.of(Corrected.WITHDRAWN, new Value.YesNo(true)));
   }
 
   private BusinessItem item(String id) {

@@ -69,8 +69,8 @@ public record BusinessView(
   /** The case or matter that an item is about, and whether the viewer has access to it. */
   public record CaseLink(String reference, boolean opens) {}
 
-  /** An outcome, described with any note. {@code place} is the sequence number of its entry. */
-  public record RecordedOutcome(long place, ItemOutcome outcome, String text, String note) {}
+  /** An outcome, described with any note. {@code sequence} is the sequence number of its entry. */
+  public record RecordedOutcome(long sequence, ItemOutcome outcome, String text, String note) {}
 
   /**
    * A motion as it was recorded.
@@ -80,7 +80,7 @@ public record BusinessView(
    * @param caveats why it is not in effect or cannot be relied on
    */
   public record Motion(
-      long place,
+      long sequence,
       String wording,
       boolean carried,
       String count,
@@ -124,7 +124,7 @@ public record BusinessView(
   }
 
   public boolean mayChange(Item item) {
-    return clerks() || (contributes && item.item().wasRaisedBy(caller.who().person()));
+    return clerks() || (contributes && item.item().wasRaisedBy(caller.user().person()));
   }
 
   public String name(PersonId person) {

@@ -115,7 +115,7 @@ public record BusinessViewBuilder(RequestContext request) {
                 new BusinessView.Action(
                     matter.reference().orElse(""),
                     action.action(),
-                    action.what().words(),
+                    action.description().displayText(),
                     FrameworkNames.agency(request.caller().framework(), action.agency())
                         + action
                             .person()
@@ -128,6 +128,6 @@ public record BusinessViewBuilder(RequestContext request) {
                                             .getOrDefault(person.value(), person.value()))
                             .orElse(""),
                     action.by(),
-                    action.state().words()));
+                    action.state().displayText()));
   }
 }

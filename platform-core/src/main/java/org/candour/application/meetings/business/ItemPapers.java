@@ -39,7 +39,7 @@ public record ItemPapers(RequestContext request, String body, String meeting, St
   /** Attaches the paper and returns the sequence number of the entry. */
   public long attach(CommandContext context, PaperAttached paper) {
     requireItem();
-    return new BodyJournal(context, body).add(meeting, paper).place();
+    return new BodyJournal(context, body).add(meeting, paper).sequence();
   }
 
   private void requireItem() {

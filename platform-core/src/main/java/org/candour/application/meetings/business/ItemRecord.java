@@ -48,12 +48,12 @@ record ItemRecord(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
 
   Optional<BusinessView.RecordedOutcome> outcome() {
     return item.entries().stream()
-        .filter(entry -> entry.isActive() && entry.what() instanceof ItemClosed)
+        .filter(entry -> entry.isActive() && entry.event() instanceof ItemClosed)
         .findFirst()
-        .map(entry -> outcome(entry.place(), (ItemClosed) entry.what()));
+        .map(entry -> outcome(entry.sequence(), (ItemClosed) entry.event()));
   }
 
-  private BusinessView.RecordedOutcome outcome(long place, ItemClosed closed) {
+  private BusinessView.RecordedOutcome outcome(long sequence, ItemClosed closed) {
     String text =
         switch (closed.outcome()) {
           case NOTED -> "Noted.";
@@ -62,13 +62,13 @@ record ItemRecord(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
           case REMOVED -> "Removed from the agenda.";
         };
     return new BusinessView.RecordedOutcome(
-        place, closed.outcome(), text, BusinessEvent.text(closed, BusinessEvent.NOTE));
+        sequence, closed.outcome(), text, BusinessEvent.text(closed, BusinessEvent.NOTE));
   }
 
   List<BusinessView.Motion> motions() {
     return item.entries().stream()
-        .filter(entry -> entry.what() instanceof MotionPut)
-        .map(entry -> motion(entry, (MotionPut) entry.what()))
+        .filter(entry -> entry.event() instanceof MotionPut)
+        .map(entry -> motion(entry, (MotionPut) entry.event()))
         .toList();
   }
 
@@ -77,12 +77,12 @@ record ItemRecord(BodyFile bodyFile, MeetingStatus meeting, BusinessItem item) {
         BusinessSitting.count(
             BusinessSitting.rules(bodyFile, meeting), motion.business(), motion.sitting());
     return new BusinessView.Motion(
-        entry.place(),
+        entry.sequence(),
         BusinessEvent.text(motion, BusinessEvent.WORDING),
         motion.carried(),
         verdict.state() == VoteVerdict.State.NOT_SET
-            ? "The chair declared the result. " + verdict.says()
-            : verdict.says(),
+            ? "The chair declared the result. " + verdict.message()
+            : verdict.message(),
         verdict.cast(),
         entry.isActive(),
         caveats(entry, motion));

@@ -59,14 +59,14 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
     return meeting.cancelled()
         ? "This meeting has been cancelled."
         : "A meeting in public on "
-            + meeting.startsAt().words()
+            + meeting.startsAt().displayText()
             + (meeting.attended()
                 ? "."
                 : ". Questions from the public must reach the partnership before it starts.");
   }
 
   private List<String> minutes(Submission confirmed) {
-    BodyFile sent = PublicMeetings.upTo(published, confirmed.place());
+    BodyFile sent = PublicMeetings.upTo(published, confirmed.sequence());
     BusinessAgenda agenda = BusinessAgenda.of(sent);
     Body body = BusinessSitting.rules(sent, meeting).body();
     List<String> lines = new ArrayList<>(List.of(ReleaseRow.HEADING + "Minutes"));
@@ -87,7 +87,7 @@ record PublicMeetingText(BodyFile published, MeetingStatus meeting, List<Busines
         lines.add(ReleaseRow.HEADING + "Item " + (i + 1) + ": " + items.get(i).details().title());
         lines.add(
             Optional.ofNullable(confirmed.texts().get(items.get(i).id()))
-                .map(Value::words)
+                .map(Value::displayText)
                 .orElse(""));
         lines.addAll(record(new ItemRecord(sent, meeting, minuted.get()), body));
       }

@@ -74,7 +74,7 @@ public record PublicMeetings(
                                 ? read(
                                     publication.body(),
                                     meeting,
-                                    publication.entry().place(),
+                                    publication.entry().sequence(),
                                     publication.at())
                                 : row(meeting, publication.at(), "", "", List.of())
                                     .asWithdrawn(publication.at())));
@@ -86,9 +86,9 @@ public record PublicMeetings(
   }
 
   /** Returns what would be shown now, had the meeting been published at an earlier entry. */
-  public ReleaseRow preview(String body, String meeting, long place) {
+  public ReleaseRow preview(String body, String meeting, long sequence) {
     BodyFile current = bodyFile(body);
-    return read(current, status(current, meeting).orElseThrow(), place, now);
+    return read(current, status(current, meeting).orElseThrow(), sequence, now);
   }
 
   /** Whether a public paper has yet to be scanned for viruses. It cannot be searched until then. */
@@ -110,7 +110,7 @@ public record PublicMeetings(
   /** The latest entry that published a meeting or took it down. */
   private record Publication(BodyFile body, String meeting, JournalEntry entry) {
     boolean isPublished() {
-      return ((MeetingPublished) entry.what()).published();
+      return ((MeetingPublished) entry.event()).published();
     }
 
     Instant at() {
@@ -132,7 +132,7 @@ public record PublicMeetings(
     Map<String, Publication> latest = new LinkedHashMap<>();
     for (JournalEntry entry : body.journal()) {
       if (entry.effective()
-          && entry.what() instanceof MeetingPublished event
+          && entry.event() instanceof MeetingPublished event
           && (event.published() || latest.containsKey(event.meeting()))) {
         latest.put(event.meeting(), new Publication(body, event.meeting(), entry));
       }
@@ -149,22 +149,22 @@ public record PublicMeetings(
     return Engine.assess(body, meeting, now);
   }
 
-  static BodyFile upTo(BodyFile body, long place) {
+  static BodyFile upTo(BodyFile body, long sequence) {
     return new BodyFile(
         body.body(),
-        body.journal().stream().filter(entry -> entry.place() <= place).toList(),
+        body.journal().stream().filter(entry -> entry.sequence() <= sequence).toList(),
         body.frameworks(),
         body.calendar(),
         body.appointments(),
         body.cases());
   }
 
-  private ReleaseRow read(BodyFile current, MeetingStatus meeting, long place, Instant at) {
+  private ReleaseRow read(BodyFile current, MeetingStatus meeting, long sequence, Instant at) {
     if (meeting.cancelled()) {
       return row(meeting, at, PublicMeetingText.introduction(meeting), "", List.of());
     }
     String id = meeting.meeting();
-    BodyFile published = upTo(current, place);
+    BodyFile published = upTo(current, sequence);
     BusinessAgenda then = BusinessAgenda.of(published);
     BusinessAgenda today = BusinessAgenda.of(current);
     List<BusinessItem> items =
@@ -181,13 +181,13 @@ public record PublicMeetings(
                 .count();
     Set<Long> questions =
         today.questions(id).stream()
-            .map(BusinessAgenda.Question::place)
+            .map(BusinessAgenda.Question::sequence)
             .collect(Collectors.toSet());
     String text =
         new PublicMeetingText(published, meeting, items)
             .write(
                 then.questions(id).stream()
-                    .filter(question -> questions.contains(question.place()))
+                    .filter(question -> questions.contains(question.sequence()))
                     .toList(),
                 exempt);
     List<ReleaseRow.PublicFile> papers =
@@ -209,18 +209,19 @@ public record PublicMeetings(
         published.papers().stream()
             .flatMap(entry -> file(entry).replaces().stream())
             .collect(Collectors.toSet());
-    Set<Long> kept = today.papers().stream().map(JournalEntry::place).collect(Collectors.toSet());
+    Set<Long> kept =
+        today.papers().stream().map(JournalEntry::sequence).collect(Collectors.toSet());
     List<JournalEntry> shown =
         published.papers().stream()
             .filter(
                 entry ->
-                    kept.contains(entry.place())
-                        && !replaced.contains(entry.place())
+                    kept.contains(entry.sequence())
+                        && !replaced.contains(entry.sequence())
                         && opens(file(entry)))
             .toList();
     List<ReleaseRow.PublicFile> papers = new ArrayList<>();
     for (JournalEntry entry : shown) {
-      String name = BusinessEvent.text(entry.what(), AttachedFile.NAME);
+      String name = BusinessEvent.text(entry.event(), AttachedFile.NAME);
       papers.add(
           new ReleaseRow.PublicFile(
               file(entry).id(),
@@ -234,7 +235,7 @@ public record PublicMeetings(
   }
 
   private static AttachedFile file(JournalEntry entry) {
-    return entry.what().attachedFile().orElseThrow();
+    return entry.event().attachedFile().orElseThrow();
   }
 
   private boolean opens(AttachedFile file) {

@@ -63,7 +63,7 @@ public record UpcomingBusiness(
                         reads
                             ? item.details().title()
                             : BusinessEvent.text(
-                                item.raised().orElseThrow().what(), BusinessEvent.TITLE),
+                                item.raised().orElseThrow().event(), BusinessEvent.TITLE),
                         views.link(item).map(BusinessView.CaseLink::reference),
                         item.meeting(),
                         item.meeting().flatMap(agenda::startOf),

@@ -81,8 +81,8 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
     new Field("text", "Notes", Optional.empty(), FieldKind.NARRATIVE, List.of(), true)
         .validate(new Value.Text(writeMinutes.text()))
         .ifPresent(
-            wrong -> {
-              throw refused(wrong);
+            error -> {
+              throw refused(error);
             });
     refuseIfCaseErased(part.id());
     if (!part.versionTag().equals(writeMinutes.seen())) {
@@ -109,7 +109,7 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
   private void refuseIfCaseErased(String part) {
     for (JournalEntry entry :
         context.data().journal(JournalSubject.ofBody(body), subject()).entries()) {
-      if (entry.what() instanceof AgendaEvent.ItemListed item
+      if (entry.event() instanceof AgendaEvent.ItemListed item
           && item.item().equals(part)
           && RetentionStatus.ended(
                   context.data().cases().load(item.caseId(), context.now()).journal().entries())
@@ -180,12 +180,12 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
       requireReadable();
     }
     Optional<Submission> sent =
-        views().status().waiting().filter(waiting -> waiting.place() == answerMinutes.place());
+        views().status().waiting().filter(waiting -> waiting.sequence() == answerMinutes.place());
     String hash =
         sent.flatMap(
                 waiting ->
                     context.tx().journals().of(context.partnership(), subject()).stream()
-                        .filter(entry -> entry.place() == waiting.place())
+                        .filter(entry -> entry.sequence() == waiting.sequence())
                         .findFirst())
             .map(StoredEntry::hash)
             .map(ByteString::hex)
@@ -216,10 +216,10 @@ record MinutesCommandHandler(CommandContext context, String body, String meeting
         .assignTo(context.partnership(), body, meeting, person);
     MailEnqueuer.of(context.request())
         .enqueue(
-            person.filter(who -> !who.equals(context.person())).stream().toList(),
+            person.filter(personId -> !personId.equals(context.person())).stream().toList(),
             MailKind.YOURS,
             subject(),
             MinutesMailRenderer.outboxKey(body, meeting),
-            Long.toString(entry.place()));
+            Long.toString(entry.sequence()));
   }
 }

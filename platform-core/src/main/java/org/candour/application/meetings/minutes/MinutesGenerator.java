@@ -57,7 +57,7 @@ record MinutesGenerator(
    *
    * @param caseId the case it concerns; empty if none
    */
-  record Part(String id, String title, Optional<String> caseId, List<Passage> says) {}
+  record Part(String id, String title, Optional<String> caseId, List<Passage> passages) {}
 
   static Optional<MinutesGenerator> of(
       RequestContext request, String body, String meeting, Optional<Instant> knownAt) {
@@ -100,8 +100,8 @@ record MinutesGenerator(
     return new BusinessViewBuilder(request).of(bodyFile, meeting, "");
   }
 
-  private static Part part(String id, String title, List<Passage> says) {
-    return new Part(id, title, Optional.empty(), says);
+  private static Part part(String id, String title, List<Passage> passages) {
+    return new Part(id, title, Optional.empty(), passages);
   }
 
   String name(PersonId person) {
@@ -120,19 +120,19 @@ record MinutesGenerator(
   private List<Passage> held() {
     List<PersonId> chaired = new MinutesConfirmers(bodyFile, meeting).chaired();
     return List.of(
-        new Passage.Answer("Date and time", meeting.startsAt().words()),
+        new Passage.Answer("Date and time", meeting.startsAt().displayText()),
         new Passage.Answer("Format", meeting.mode() == MeetingMode.REMOTE ? "Online" : "In person"),
         new Passage.Answer("Chair", chaired.isEmpty() ? "Not recorded" : names(chaired.stream())));
   }
 
   private List<Passage> attendance() {
-    List<Passage> says = new ArrayList<>();
+    List<Passage> passages = new ArrayList<>();
     List<List<String>> rows =
         attended().stream()
             .map(attendee -> List.of(name(attendee.person()), attendee.shownAs(), as(attendee)))
             .distinct()
             .toList();
-    says.add(
+    passages.add(
         rows.isEmpty()
             ? new Passage.Words("No attendance was recorded.")
             : new Passage.Table(
@@ -147,13 +147,13 @@ record MinutesGenerator(
                 .map(this::apology)
                 .toList();
     if (!apologies.isEmpty()) {
-      says.add(new Passage.Answer("Apologies", String.join("\n", apologies)));
+      passages.add(new Passage.Answer("Apologies", String.join("\n", apologies)));
     }
-    return says;
+    return passages;
   }
 
   private static String as(Attendee attendee) {
-    String as = attendee.as().words().replaceFirst("^an? ", "");
+    String as = attendee.as().displayText().replaceFirst("^an? ", "");
     return Character.toUpperCase(as.charAt(0))
         + as.substring(1)
         + (attendee.mode() == MeetingMode.REMOTE ? ", online" : "");
@@ -163,7 +163,7 @@ record MinutesGenerator(
     return name(invitee.person())
         + (invitee.seats().isEmpty() ? "" : " (" + String.join("; ", invitee.seats()) + ")")
         + invitee
-            .said()
+            .reply()
             .flatMap(MeetingEvent.MeetingAnswered::deputy)
             .map(deputy -> ", represented by " + name(deputy))
             .orElse("");
@@ -173,18 +173,18 @@ record MinutesGenerator(
   private String next() {
     Map<String, EventTime> set = new LinkedHashMap<>();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, bodyFile.journal())) {
-      if (known.isActive() && known.what() instanceof MeetingCalled meetingCalled) {
+      if (known.isActive() && known.event() instanceof MeetingCalled meetingCalled) {
         set.put(meetingCalled.meeting(), meetingCalled.startsAt());
-      } else if (known.isActive() && known.what() instanceof MeetingMoved meetingMoved) {
+      } else if (known.isActive() && known.event() instanceof MeetingMoved meetingMoved) {
         set.put(meetingMoved.meeting(), meetingMoved.startsAt());
-      } else if (known.isActive() && known.what() instanceof MeetingCalledOff meetingCalledOff) {
+      } else if (known.isActive() && known.event() instanceof MeetingCalledOff meetingCalledOff) {
         set.remove(meetingCalledOff.meeting());
       }
     }
     return set.values().stream()
         .filter(when -> when.start().isAfter(meeting.startsAt().start()))
         .min(Comparator.comparing(EventTime::start))
-        .map(when -> when.words())
+        .map(when -> when.displayText())
         .orElse("To be confirmed");
   }
 }

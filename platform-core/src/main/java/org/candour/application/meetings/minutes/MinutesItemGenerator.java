@@ -39,7 +39,7 @@ record MinutesItemGenerator(MinutesGenerator of) {
                       "Case "
                           + view.reference()
                           + ": "
-                          + view.words().step(item.review(), item.step()),
+                          + view.formatter().step(item.review(), item.step()),
                       Optional.of(item.caseId()),
                       passages(item, view, reviews.add(item.caseId() + "/" + item.review()))))
           .ifPresent(parts::add);
@@ -72,10 +72,10 @@ record MinutesItemGenerator(MinutesGenerator of) {
    *     listed only once
    */
   private List<Passage> passages(ItemStanding item, CaseView view, boolean first) {
-    List<Passage> says = new ArrayList<>();
+    List<Passage> passages = new ArrayList<>();
     String aside = of.names(stoodAside(item));
     if (!aside.isEmpty()) {
-      says.add(new Passage.Answer("Declared an interest and withdrew", aside));
+      passages.add(new Passage.Answer("Declared an interest and withdrew", aside));
     }
     List<KnownEntry> known =
         KnownEntry.upTo(of.knownAt().orElse(Instant.MAX), view.history()).stream()
@@ -86,25 +86,25 @@ record MinutesItemGenerator(MinutesGenerator of) {
             .filter(
                 entry ->
                     entry
-                        .what()
+                        .event()
                         .basedOnSitting()
                         .filter(sitting -> isOf(item, sitting))
                         .isPresent())
             .toList();
-    decided.forEach(entry -> says.addAll(passages(entry, view)));
+    decided.forEach(entry -> passages.addAll(passages(entry, view)));
     if (decided.isEmpty()) {
-      says.add(new Passage.Words("No decision was made."));
+      passages.add(new Passage.Words("No decision was made."));
     }
     List<List<String>> actions =
         first ? known.stream().flatMap(entry -> action(entry, item, view)).toList() : List.of();
     if (!actions.isEmpty()) {
-      says.add(
+      passages.add(
           new Passage.Table(
               "Actions agreed in case " + view.reference(),
               List.of("Action", "Owner", "Due date"),
               actions));
     }
-    return says;
+    return passages;
   }
 
   private Stream<PersonId> stoodAside(ItemStanding item) {
@@ -115,9 +115,9 @@ record MinutesItemGenerator(MinutesGenerator of) {
             .filter(KnownEntry::isActive)
             .filter(
                 k ->
-                    k.what() instanceof InterestDeclared interestDeclared
+                    k.event() instanceof InterestDeclared interestDeclared
                         && interestDeclared.item().equals(item.item()))
-            .map(k -> ((InterestDeclared) k.what()).person()),
+            .map(k -> ((InterestDeclared) k.event()).person()),
         of.attended().stream().map(Attendee::person).filter(kept::contains));
   }
 
@@ -127,23 +127,23 @@ record MinutesItemGenerator(MinutesGenerator of) {
 
   private static List<Passage> passages(KnownEntry known, CaseView view) {
     JournalEntry as = known.entry();
-    FormattedEntry words =
-        view.words()
+    FormattedEntry formatted =
+        view.formatter()
             .of(
                 new JournalEntry(
-                    as.subject(), as.place(), as.metadata(), known.what(), as.verdict()));
-    List<Passage> says = new ArrayList<>();
-    says.add(
+                    as.subject(), as.sequence(), as.metadata(), known.event(), as.verdict()));
+    List<Passage> passages = new ArrayList<>();
+    passages.add(
         new Passage.Answer(
-            words.title(),
-            String.join("\n", words.says())
+            formatted.title(),
+            String.join("\n", formatted.sentences())
                 + (known.hasEffect()
                     ? ""
                     : "\nThis was reported afterwards and has not taken effect.")));
-    for (FormattedAnswer answer : words.answers()) {
-      says.add(new Passage.Answer(answer.label(), answer.answer()));
+    for (FormattedAnswer answer : formatted.answers()) {
+      passages.add(new Passage.Answer(answer.label(), answer.answer()));
     }
-    return says;
+    return passages;
   }
 
   /**
@@ -152,13 +152,13 @@ record MinutesItemGenerator(MinutesGenerator of) {
    */
   private Stream<List<String>> action(KnownEntry known, ItemStanding item, CaseView view) {
     return known.hasEffect()
-            && known.what() instanceof ActionAgreed actionAgreed
+            && known.event() instanceof ActionAgreed actionAgreed
             && actionAgreed.review().equals(item.review())
             && known.happened().day().equals(of.meeting().startsAt().day())
         ? Stream.of(
             List.of(
                 Optional.ofNullable(actionAgreed.answers().get(ActionAgreed.TEXT))
-                    .map(text -> text.words())
+                    .map(text -> text.displayText())
                     .orElse(""),
                 view.framework().register().agencyName(actionAgreed.agency())
                     + actionAgreed.person().map(person -> ", " + of.name(person)).orElse(""),

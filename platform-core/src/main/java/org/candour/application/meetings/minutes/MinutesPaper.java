@@ -24,14 +24,14 @@ public final class MinutesPaper {
             sent ->
                 passages.add(
                     new Passage.Answer(
-                        "Audit trail reference", "Entry " + sent.place() + ", " + sent.hash())));
+                        "Audit trail reference", "Entry " + sent.sequence() + ", " + sent.hash())));
     if (view.leftOut() > 0) {
       passages.add(new Passage.Words(leftOut(view)));
     }
     for (MinutesPart part : view.parts()) {
-      if (!part.says().isEmpty() || !part.text().isEmpty()) {
+      if (!part.passages().isEmpty() || !part.text().isEmpty()) {
         passages.add(new Passage.Heading(part.title()));
-        passages.addAll(part.says());
+        passages.addAll(part.passages());
       }
       if (!part.now().isEmpty()) {
         passages.add(new Passage.Words("The record has since been corrected to:"));
@@ -45,7 +45,7 @@ public final class MinutesPaper {
   }
 
   public static String title(MinutesView view) {
-    return "Minutes of the " + view.bodyName() + ", " + view.startsAt().words();
+    return "Minutes of the " + view.bodyName() + ", " + view.startsAt().displayText();
   }
 
   /** Describes the version, and who confirmed it or has yet to. */

@@ -7,7 +7,7 @@ import org.candour.proof.ByteString;
 /**
  * A section of the minutes.
  *
- * @param says the text generated from the journal, as known when the minutes were sent
+ * @param passages the text generated from the journal, as known when the minutes were sent
  * @param now the text generated from the journal today, if it differs; otherwise empty
  * @param text the business unit's notes; empty if there are none
  * @param by the last author of the notes while the minutes are unsent; otherwise empty
@@ -17,7 +17,7 @@ import org.candour.proof.ByteString;
 public record MinutesPart(
     String id,
     String title,
-    List<Passage> says,
+    List<Passage> passages,
     List<Passage> now,
     String text,
     String by,
@@ -26,7 +26,7 @@ public record MinutesPart(
   static final int TAG_LENGTH = 16;
 
   public MinutesPart {
-    says = List.copyOf(says);
+    passages = List.copyOf(passages);
     now = List.copyOf(now);
   }
 

@@ -59,13 +59,13 @@ public record MinutesView(
   /**
    * The sending of minutes for confirmation.
    *
-   * @param place the sequence number of the entry in the body's journal that sent them
+   * @param sequence the sequence number of the entry in the body's journal that sent them
    * @param chair the name of the person who confirms them
    * @param confirmed when they were confirmed
    * @param hash the hash of that entry once confirmed; empty until then
    */
   public record Sending(
-      long place, Instant at, String chair, Optional<Instant> confirmed, String hash) {}
+      long sequence, Instant at, String chair, Optional<Instant> confirmed, String hash) {}
 
   /** A person with their display name. */
   public record Person(String id, String name) {}
@@ -84,7 +84,7 @@ public record MinutesView(
    */
   public String tag() {
     StringBuilder all = new StringBuilder(state + " " + version);
-    sent.ifPresent(sending -> all.append(' ').append(sending.place()));
+    sent.ifPresent(sending -> all.append(' ').append(sending.sequence()));
     parts.forEach(part -> all.append(' ').append(part.versionTag()));
     return ByteString.utf8(all.toString()).sha256().hex().substring(0, MinutesPart.TAG_LENGTH);
   }

@@ -112,13 +112,15 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
     return new MinutesPart(
         part.id(),
         part.title(),
-        part.says(),
-        now.map(MinutesGenerator.Part::says)
-            .filter(says -> !part.id().equals(MinutesGenerator.NEXT) && !says.equals(part.says()))
+        part.passages(),
+        now.map(MinutesGenerator.Part::passages)
+            .filter(
+                passages ->
+                    !part.id().equals(MinutesGenerator.NEXT) && !passages.equals(part.passages()))
             .orElse(List.of()),
-        text.words(),
+        text.displayText(),
         "",
-        text instanceof Value.Text && !text.words().isEmpty());
+        text instanceof Value.Text && !text.displayText().isEmpty());
   }
 
   private MinutesView draft(MinutesGenerator generator, int version, MinutesStatus minutes) {
@@ -132,7 +134,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
                   return new MinutesPart(
                       part.id(),
                       part.title(),
-                      part.says(),
+                      part.passages(),
                       List.of(),
                       row.map(minutesTextRow -> minutesTextRow.content().utf8())
                           .orElse(before.getOrDefault(part.id(), "")),
@@ -267,7 +269,7 @@ record MinutesViewBuilder(RequestContext request, String body, String meeting) {
   private static MinutesView.Sending sending(Submission sent, MinutesGenerator generator) {
     Optional<ChairResponse> confirmed = sent.answer().filter(ChairResponse::confirmed);
     return new MinutesView.Sending(
-        sent.place(),
+        sent.sequence(),
         sent.at(),
         generator.name(sent.chair()),
         confirmed.map(ChairResponse::at),

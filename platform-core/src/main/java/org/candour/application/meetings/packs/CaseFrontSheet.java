@@ -91,7 +91,7 @@ record CaseFrontSheet(
     lines.add(
         new Line(
             person.isUnborn() ? "Expected date of birth" : "Date of birth",
-            person.born().map(born -> born.words() + age(person)).orElse(NOT_RECORDED)));
+            person.born().map(born -> born.displayText() + age(person)).orElse(NOT_RECORDED)));
     lines.add(new Line("Sex", person.sex().map(Sex::label).orElse(NOT_RECORDED)));
     lines.add(new Line("Ethnicity", person.ethnicity().orElse(NOT_RECORDED)));
     lines.add(new Line("Reference", view.reference() + ", " + review.type().name()));
@@ -128,11 +128,11 @@ record CaseFrontSheet(
         new Line(
             incident.harm().map(harm -> "Date of " + harm.toLowerCase(Locale.UK)).orElse("Date"),
             incident.date().map(LondonTime::format).orElse(NOT_RECORDED)));
-    lines.add(new Line("Referral received", review.opened().words()));
+    lines.add(new Line("Referral received", review.opened().displayText()));
     quotable(entries)
-        .filter(entry -> entry.what() instanceof ReviewOpened)
+        .filter(entry -> entry.event() instanceof ReviewOpened)
         .findFirst()
-        .flatMap(referral -> Incident.account(view, review, referral.what().answers()))
+        .flatMap(referral -> Incident.account(view, review, referral.event().answers()))
         .ifPresent(
             account ->
                 lines.add(
@@ -209,7 +209,7 @@ record CaseFrontSheet(
         entries.stream()
             .filter(
                 entry ->
-                    entry.what() instanceof StepDone done
+                    entry.event() instanceof StepDone done
                         && done.review().equals(review.review())
                         && done.step().equals(step.step().id())
                         && done.agency().equals(Optional.of(agency)))
@@ -221,7 +221,7 @@ record CaseFrontSheet(
   }
 
   private Optional<PackedPart> partOf(KnownEntry entry) {
-    String key = view.id() + "/" + entry.place();
+    String key = view.id() + "/" + entry.sequence();
     return readable.stream()
         .filter(part -> part.key().equals(key) || part.key().startsWith(key + "."))
         .findFirst();
@@ -238,9 +238,9 @@ record CaseFrontSheet(
       add(fact, id, view.assessment().facts().of(fact.id()), lines);
     }
     for (KnownEntry entry : quotable(entries).toList()) {
-      String step = entry.what() instanceof StepDone done ? done.step() : Paper.REFERRAL;
-      for (PathwayQuestion question : Paper.asks(step, review.type())) {
-        Value value = entry.what().answers().get(question.field().id());
+      String step = entry.event() instanceof StepDone done ? done.step() : Paper.REFERRAL;
+      for (PathwayQuestion question : Paper.questions(step, review.type())) {
+        Value value = entry.event().answers().get(question.field().id());
         add(question.field(), id, value == null ? new Value.NotKnown() : value.open(), lines);
       }
     }
@@ -250,7 +250,7 @@ record CaseFrontSheet(
   private static void add(Field field, Pattern id, Value value, List<Line> lines) {
     if (id.matcher(field.id()).matches()
         && !(value instanceof Value.NotKnown || value instanceof Value.Erased)) {
-      lines.add(new Line(field.label(), twoSentences(field.words(value))));
+      lines.add(new Line(field.label(), twoSentences(field.displayText(value))));
     }
   }
 

@@ -74,7 +74,7 @@ final class FrontSheet {
         details.minutes().isEmpty()
             ? ""
             : " to " + LondonTime.formatTime(details.end(view.status().startsAt().start()));
-    lines.add(new Line("Date and time", view.status().startsAt().words() + until));
+    lines.add(new Line("Date and time", view.status().startsAt().displayText() + until));
     String online =
         details.link().isEmpty() ? "" : details.place().isEmpty() ? "Online" : " and online";
     if (!(details.place() + online).isEmpty()) {

@@ -62,11 +62,11 @@ record MergedChronology(PackReviewSnapshot of) {
   private Optional<PackedPart> merged(PaperStatus paper) {
     Set<Long> from =
         Engine.paperSources(of.view().history(), of.review(), paper.paper(), of.made()).stream()
-            .map(PaperSource::place)
+            .map(PaperSource::sequence)
             .collect(Collectors.toCollection(TreeSet::new));
     List<JournalEntry> standing =
         of.view().history().stream()
-            .filter(entry -> !of.takenBack().contains(entry.place()))
+            .filter(entry -> !of.takenBack().contains(entry.sequence()))
             .toList();
     return Engine.mergedRows(standing, of.review(), paper.paper(), of.made())
         .filter(merged -> !merged.lines().isEmpty())
@@ -93,12 +93,12 @@ record MergedChronology(PackReviewSnapshot of) {
     Set<Long> from = new TreeSet<>();
     for (KnownEntry known : KnownEntry.upTo(of.made(), of.view().history())) {
       if (known.isActive()
-          && known.what() instanceof StepDone done
+          && known.event() instanceof StepDone done
           && done.review().equals(of.review().review())) {
         for (Field field : chronologies(done.step())) {
-          from.add(known.place());
+          from.add(known.sequence());
           field.parts().forEach(part -> columns.put(part.field().id(), part.field().label()));
-          if (!of.takenBack().contains(known.place())) {
+          if (!of.takenBack().contains(known.sequence())) {
             entries.addAll(entries(done, field));
           }
         }
@@ -120,7 +120,7 @@ record MergedChronology(PackReviewSnapshot of) {
   }
 
   private List<Field> chronologies(String step) {
-    return Paper.asks(step, of.review().type()).stream()
+    return Paper.questions(step, of.review().type()).stream()
         .map(PathwayQuestion::field)
         .filter(field -> field.kind() == FieldKind.CHRONOLOGY)
         .toList();
@@ -138,7 +138,7 @@ record MergedChronology(PackReviewSnapshot of) {
   private static ChronologyTable.Line line(AgencyEntry told, List<String> columns, int at) {
     List<String> cells =
         columns.stream()
-            .map(id -> Optional.ofNullable(told.entry().get(id)).map(Value::words).orElse(""))
+            .map(id -> Optional.ofNullable(told.entry().get(id)).map(Value::displayText).orElse(""))
             .toList();
     return new ChronologyTable.Line(
         Chronology.day(told.entry()), told.agency(), with(cells, at, told.agency()));

@@ -125,10 +125,10 @@ record PackContent(
   private static List<Passage> about(CaseView view, ReviewStatus review) {
     List<Passage> about = new ArrayList<>();
     about.add(new Passage.Answer("Case", view.reference()));
-    about.add(new Passage.Answer("Referral received", review.opened().words()));
+    about.add(new Passage.Answer("Referral received", review.opened().displayText()));
     view.meetings().stream()
         .filter(meeting -> meeting.review().equals(review.review()))
-        .map(meeting -> meeting.bodyName() + ", " + meeting.startsAt().words())
+        .map(meeting -> meeting.bodyName() + ", " + meeting.startsAt().displayText())
         .distinct()
         .forEach(meeting -> about.add(new Passage.Answer("Meeting", meeting)));
     return about;
@@ -146,7 +146,7 @@ record PackContent(
   private static List<FileView> filesInOrder(
       RequestContext request, String subject, List<JournalEntry> journal) {
     return AttachmentService.files(request, subject, journal).stream()
-        .sorted(Comparator.comparingLong(FileView::place))
+        .sorted(Comparator.comparingLong(FileView::sequence))
         .toList();
   }
 
@@ -175,7 +175,7 @@ record PackContent(
         Optional.empty(),
         Optional.of(view),
         Ids.ofBody(of.body()),
-        view.status().bodyName() + ", " + view.status().startsAt().words(),
+        view.status().bodyName() + ", " + view.status().startsAt().displayText(),
         List.of(),
         parts,
         new FrontSheet(Optional.of(meeting), reviews));
@@ -202,7 +202,7 @@ record PackContent(
   /** Builds the agenda: the framework's items, then the cases. */
   private static Optional<PackedPart> agenda(MeetingView view, Optional<BusinessView> business) {
     List<Passage> passages = new ArrayList<>();
-    List<String> own = view.agenda().stream().map(AgendaItem::words).toList();
+    List<String> own = view.agenda().stream().map(AgendaItem::displayText).toList();
     if (business.isPresent()) {
       new BusinessPassages(business.get()).agenda().ifPresent(passages::add);
     } else if (!own.isEmpty()) {

@@ -13,24 +13,24 @@ import org.candour.domain.time.LondonTime;
  * also names the page and the file.
  *
  * @param number the label that precedes each page number
- * @param says the handling instructions, or the whole cover of a pack that has no front sheet
+ * @param passages the handling instructions, or the whole cover of a pack that has no front sheet
  */
 public record PackCover(
     String title,
     String marking,
     String number,
-    List<Passage> says,
+    List<Passage> passages,
     List<FrontSection> frontSheet) {
   /** The protective marking on all case papers. */
   private static final String MARKING = "OFFICIAL-SENSITIVE";
 
   public PackCover {
-    says = List.copyOf(says);
+    passages = List.copyOf(passages);
     frontSheet = List.copyOf(frontSheet);
   }
 
-  public PackCover(String title, String marking, String number, List<Passage> says) {
-    this(title, marking, number, says, List.of());
+  public PackCover(String title, String marking, String number, List<Passage> passages) {
+    this(title, marking, number, passages, List.of());
   }
 
   /** Returns the name of a pack, counting from 1. */
@@ -44,12 +44,12 @@ public record PackCover(
     boolean coverOnly = layout.filter(laidOut -> !laidOut.hasFrontSheet()).isPresent();
     String partnership = content.caller().framework().name();
     String created = LondonTime.format(pack.made()) + ", by " + by;
-    List<Passage> says = new ArrayList<>();
+    List<Passage> passages = new ArrayList<>();
     List<FrontSection> sheet = new ArrayList<>();
     if (coverOnly) {
-      says.add(new Passage.Answer("Partnership", partnership));
-      says.addAll(content.about());
-      says.add(new Passage.Answer("Created", created));
+      passages.add(new Passage.Answer("Partnership", partnership));
+      passages.addAll(content.about());
+      passages.add(new Passage.Answer("Created", created));
     } else {
       List<Line> lines =
           List.of(
@@ -61,12 +61,12 @@ public record PackCover(
       layout.ifPresent(laidOut -> sheet.addAll(content.frontSheet().sections(laidOut)));
     }
     if (!first) {
-      says.add(
+      passages.add(
           new Passage.Answer(
               "Late papers",
               "These papers were added or corrected after the last pack was created. They have their own page numbers."));
     }
-    says.add(
+    passages.add(
         new Passage.Answer(
             "Handling",
             "Do not forward this pack. Papers that you do not have access to are left blank in your copy."
@@ -75,7 +75,7 @@ public record PackCover(
         (first ? "Pack" : name(pack.number())) + " for " + content.title(),
         MARKING,
         first ? "Page" : name(pack.number()) + ", page",
-        says,
+        passages,
         sheet);
   }
 }

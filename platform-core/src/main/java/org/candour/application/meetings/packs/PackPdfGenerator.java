@@ -191,7 +191,7 @@ public class PackPdfGenerator {
     Booklet booklet =
         new Booklet(
             heading.title(),
-            heading.says(),
+            heading.passages(),
             heading.marking(),
             heading.number(),
             before.map(PackLayout::frontPages).orElse(0),

@@ -31,7 +31,7 @@ public interface PackRepository {
   List<PackCopyRow> copies(PartnershipId partnership, String pack);
 
   /** Returns the packs with a file waiting to be generated, oldest request first. */
-  List<PackRow> waiting(PartnershipId partnership, int most);
+  List<PackRow> waiting(PartnershipId partnership, int maximum);
 
   /** Saves the progress of generation. */
   void saveProgress(PartnershipId partnership, PackCopyRow copy, int done, int parts, int percent);

@@ -37,8 +37,8 @@ record PackReviewSnapshot(
         .filter(entry -> entry.effective() && !entry.metadata().recorded().isAfter(made))
         .forEach(
             entry -> {
-              if (entry.what() instanceof Corrected correction) {
-                corrected.put(correction.place(), entry.place());
+              if (entry.event() instanceof Corrected correction) {
+                corrected.put(correction.place(), entry.sequence());
               }
             });
     return new PackReviewSnapshot(
@@ -48,7 +48,7 @@ record PackReviewSnapshot(
         made,
         KnownEntry.upTo(Instant.MAX, view.history()).stream()
             .filter(KnownEntry::withdrawn)
-            .map(KnownEntry::place)
+            .map(KnownEntry::sequence)
             .collect(Collectors.toSet()),
         corrected);
   }
@@ -59,13 +59,16 @@ record PackReviewSnapshot(
 
   /** Returns the sequence number of the last entry that changed any of the given entries. */
   long lastChange(Set<Long> from) {
-    return from.stream().mapToLong(place -> corrected.getOrDefault(place, place)).max().orElse(0);
+    return from.stream()
+        .mapToLong(sequence -> corrected.getOrDefault(sequence, sequence))
+        .max()
+        .orElse(0);
   }
 
   /** Lists those of the given entries that are withheld from the reader or were withdrawn. */
   String omitted(Set<Long> from) {
     return from.stream()
-        .filter(place -> view.partly().contains(place) || takenBack.contains(place))
+        .filter(sequence -> view.partly().contains(sequence) || takenBack.contains(sequence))
         .sorted()
         .map(String::valueOf)
         .collect(Collectors.joining(","));

@@ -51,7 +51,7 @@ record PackSender(
       if (!inPack) {
         return Optional.of("This case is not in the pack yet.");
       }
-      return status.waitsFor().stream().findFirst().map(Reason::says);
+      return status.waitsFor().stream().findFirst().map(Reason::message);
     }
   }
 
@@ -178,7 +178,7 @@ record PackSender(
         new CommandOptions(
             owns ? EntryBasis.ACT : EntryBasis.REPORT,
             Optional.empty(),
-            context.terms().why(),
+            context.options().why(),
             Optional.empty(),
             Optional.empty());
     new CaseCommandHandler(new CommandContext(request, options))
@@ -192,7 +192,7 @@ record PackSender(
 
   private List<PathwayQuestion> questions(PapersTask task) {
     Facts facts = request.data().cases().load(task.row().id(), request.now()).assessment().facts();
-    return task.status().step().asks().stream()
+    return task.status().step().questions().stream()
         .filter(question -> question.applies("", facts))
         .toList();
   }

@@ -164,9 +164,9 @@ public class PackService {
     return Optional.of(new Outcome.Done<>(list(request, target, content)));
   }
 
-  private static Optional<Outcome<PackListView>> refused(String says, String remedy) {
+  private static Optional<Outcome<PackListView>> refused(String message, String remedy) {
     return Optional.of(
-        new Outcome.Refused<>(List.of(Reason.integrity("pack", says).withRemedy(remedy))));
+        new Outcome.Refused<>(List.of(Reason.integrity("pack", message).withRemedy(remedy))));
   }
 
   private static void requestPdf(RequestContext request, PackRow row, String readers) {

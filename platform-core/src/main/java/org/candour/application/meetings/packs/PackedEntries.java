@@ -59,9 +59,9 @@ record PackedEntries(
   /** Whether the latest matching entry is packed. A corrected entry's key has a suffix. */
   private boolean isPacked(Predicate<JournalEvent> matches) {
     return KnownEntry.upTo(Instant.MAX, journal).stream()
-        .filter(entry -> entry.isActive() && matches.test(entry.what()))
+        .filter(entry -> entry.isActive() && matches.test(entry.event()))
         .reduce((earlier, later) -> later)
-        .map(entry -> caseId + "/" + entry.place())
+        .map(entry -> caseId + "/" + entry.sequence())
         .filter(key -> keys.stream().anyMatch(k -> k.equals(key) || k.startsWith(key + ".")))
         .isPresent();
   }

@@ -70,8 +70,8 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
         .stream()
         .filter( // a withdrawn entry is shown only as withdrawn
             drawn ->
-                !of.view().partly().contains(drawn.place())
-                    || of.takenBack().contains(drawn.place()))
+                !of.view().partly().contains(drawn.sequence())
+                    || of.takenBack().contains(drawn.sequence()))
         .sorted(
             Comparator.comparing(
                 drawn -> drawn.agency().map(agencies::indexOf).orElse(Integer.MAX_VALUE)))
@@ -104,20 +104,22 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
         drawn.step().equals(Paper.REFERRAL)
             ? "The referral"
             : isNilReturn(drawn) ? "Nil return" : drawn.stepName();
-    boolean back = of.takenBack().contains(drawn.place());
+    boolean back = of.takenBack().contains(drawn.sequence());
     List<Passage> passages = new ArrayList<>();
     if (back) {
       passages.add(new Passage.Words("This was withdrawn after the pack was created."));
     } else {
-      drawn.cameTo().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
-      drawn.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.words())));
+      drawn.outcome().ifPresent(outcome -> passages.add(new Passage.Words(outcome)));
+      drawn.lines().forEach(l -> passages.add(new Passage.Answer(l.label(), l.text())));
     }
     return of.part(
-        Long.toString(drawn.place())
-            + Optional.ofNullable(of.corrected().get(drawn.place())).map(at -> "." + at).orElse(""),
+        Long.toString(drawn.sequence())
+            + Optional.ofNullable(of.corrected().get(drawn.sequence()))
+                .map(at -> "." + at)
+                .orElse(""),
         drawn.agency().map(id -> of.agency(id) + ": " + name).orElse(name),
-        drawn.happened().words()
-            + (of.corrected().containsKey(drawn.place()) ? ", since corrected" : ""),
+        drawn.happened().displayText()
+            + (of.corrected().containsKey(drawn.sequence()) ? ", since corrected" : ""),
         back ? "back" : "",
         passages);
   }
@@ -125,7 +127,7 @@ record ReviewPartsBuilder(PackReviewSnapshot of) {
   private boolean isNilReturn(PaperSource drawn) {
     return drawn.agency().isPresent()
         && of.review().type().step(drawn.step()).orElse(null) instanceof Step.Obligation duty
-        && drawn.cameTo().filter(duty::isNilReturn).isPresent();
+        && drawn.outcome().filter(duty::isNilReturn).isPresent();
   }
 
   /** Returns the version of the file that was the newest when the pack was created. */

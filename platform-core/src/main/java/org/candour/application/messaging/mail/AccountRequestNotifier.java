@@ -31,7 +31,7 @@ public record AccountRequestNotifier(MailEnqueuer context) {
         MailKind.YOURS,
         journalId(),
         WAITING,
-        Long.toString(request.place()));
+        Long.toString(request.sequence()));
   }
 
   /**
@@ -48,21 +48,21 @@ public record AccountRequestNotifier(MailEnqueuer context) {
             CONFIRMED,
             Long.toString(request),
             context.now());
-    context.tx().repository(OutboxRepository.class).put(context.p(), List.of(row));
+    context.tx().repository(OutboxRepository.class).put(context.partnership(), List.of(row));
   }
 
   /** Warns a person that a link to move them to a new account went to another address. */
-  public void changeStarted(PersonId person, long place) {
-    warn(Set.of(person), CHANGE_STARTED, place);
+  public void changeStarted(PersonId person, long sequence) {
+    warn(Set.of(person), CHANGE_STARTED, sequence);
   }
 
   /** Warns the business unit that the service operator has issued a recovery link. */
-  public void recoveryStarted(long place) {
-    warn(authority().businessUnitMembers(), RECOVERY, place);
+  public void recoveryStarted(long sequence) {
+    warn(authority().businessUnitMembers(), RECOVERY, sequence);
   }
 
   /** Sent at once, because the person's address changes when the link is used. */
-  private void warn(Collection<PersonId> people, String about, long place) {
+  private void warn(Collection<PersonId> people, String about, long sequence) {
     List<OutboxRow> rows =
         people.stream()
             .filter(context.reachablePeople()::contains)
@@ -74,12 +74,12 @@ public record AccountRequestNotifier(MailEnqueuer context) {
                             MailKind.YOURS.code(),
                             journalId(),
                             about,
-                            Long.toString(place),
+                            Long.toString(sequence),
                             context.now())
                         .unbatched(context.now()))
             .toList();
     if (!rows.isEmpty()) {
-      context.tx().repository(OutboxRepository.class).put(context.p(), rows);
+      context.tx().repository(OutboxRepository.class).put(context.partnership(), rows);
     }
   }
 
@@ -128,7 +128,7 @@ public record AccountRequestNotifier(MailEnqueuer context) {
   }
 
   private boolean hasAccountToDecide(PersonId recipient) {
-    JournalSubject partnership = JournalSubject.ofPartnership(context.p().value());
+    JournalSubject partnership = JournalSubject.ofPartnership(context.partnership().value());
     Roster roster =
         Engine.roster(context.data().journal(partnership, journalId()).entries(), Instant.MAX);
     return authority().isBusinessUnit(recipient) && !roster.pendingAccounts().isEmpty();
@@ -139,6 +139,6 @@ public record AccountRequestNotifier(MailEnqueuer context) {
   }
 
   private String journalId() {
-    return Ids.ofPartnership(context.p());
+    return Ids.ofPartnership(context.partnership());
   }
 }

@@ -44,10 +44,10 @@ public record ActionNotifier(
 
   void enqueue(List<JournalEntry> entries) {
     for (JournalEntry entry : entries) {
-      if (entry.what() instanceof ActionsReminded actionsReminded) {
-        actionsReminded.actions().forEach(id -> enqueue(id, MailKind.REMINDED, entry.place()));
-      } else if (assignsAction(entry.what())) {
-        enqueue(((ActionEvent) entry.what()).action(), MailKind.YOURS, entry.place());
+      if (entry.event() instanceof ActionsReminded actionsReminded) {
+        actionsReminded.actions().forEach(id -> enqueue(id, MailKind.REMINDED, entry.sequence()));
+      } else if (assignsAction(entry.event())) {
+        enqueue(((ActionEvent) entry.event()).action(), MailKind.YOURS, entry.sequence());
       }
     }
   }
@@ -58,15 +58,15 @@ public record ActionNotifier(
         || (event instanceof ActionAnswered actionAnswered && !actionAnswered.accepted());
   }
 
-  private void enqueue(String id, MailKind kind, long place) {
+  private void enqueue(String id, MailKind kind, long sequence) {
     after
         .plan()
         .action(id)
         .filter(action -> action.state().isOpen())
-        .ifPresent(action -> enqueue(action, kind, place));
+        .ifPresent(action -> enqueue(action, kind, sequence));
   }
 
-  private void enqueue(ActionStatus action, MailKind kind, long place) {
+  private void enqueue(ActionStatus action, MailKind kind, long sequence) {
     MailEnqueuer context = MailEnqueuer.of(commandContext.request());
     ActionOwners owners =
         ActionOwners.of(
@@ -89,6 +89,6 @@ public record ActionNotifier(
                 })
             .sorted(Comparator.comparing(PersonId::value))
             .toList();
-    context.enqueue(recipients, kind, caseId, outboxKey(action.action()), Long.toString(place));
+    context.enqueue(recipients, kind, caseId, outboxKey(action.action()), Long.toString(sequence));
   }
 }

@@ -44,7 +44,7 @@ public record AssignmentNotifier(
             .flatMap(then -> PendingTask.in(then).stream())
             .map(PendingTask::code)
             .collect(Collectors.toSet());
-    String place = Long.toString(entries.get(entries.size() - 1).place());
+    String place = Long.toString(entries.get(entries.size() - 1).sequence());
     TaskRecipients recipients = new TaskRecipients(context, caseFile(all), after);
     PendingTask.in(after).stream()
         .filter(task -> !before.contains(task.code()) && !task.atMeeting(after))
@@ -53,31 +53,31 @@ public record AssignmentNotifier(
     AuditConcernNotifier.enqueue(context, caseId, caseFile(all), after, entries);
     new ActionNotifier(context, caseId, caseFile(all), after).enqueue(entries);
     entries.stream()
-        .map(JournalEntry::what)
+        .map(JournalEntry::event)
         .filter(SittingPlanned.class::isInstance)
         .map(SittingPlanned.class::cast)
         .forEach(planned -> listed(planned, recipients));
     entries.stream()
-        .filter(entry -> entry.what() instanceof NoticeSent)
-        .forEach(entry -> notice((NoticeSent) entry.what(), entry.place()));
+        .filter(entry -> entry.event() instanceof NoticeSent)
+        .forEach(entry -> notice((NoticeSent) entry.event(), entry.sequence()));
     entries.stream()
         .filter(
-            entry -> entry.what() instanceof AgenciesAsked agenciesAsked && agenciesAsked.again())
-        .forEach(entry -> reminded((AgenciesAsked) entry.what(), recipients, entry.place()));
+            entry -> entry.event() instanceof AgenciesAsked agenciesAsked && agenciesAsked.again())
+        .forEach(entry -> reminded((AgenciesAsked) entry.event(), recipients, entry.sequence()));
   }
 
   /** Notifies every recipient of a notice, whether or not they have access to the case. */
-  private void notice(NoticeSent noticeSent, long place) {
+  private void notice(NoticeSent noticeSent, long sequence) {
     mailEnqueuer()
         .enqueue(
             noticeSent.to().stream().sorted(Comparator.comparing(PersonId::value)).toList(),
             MailKind.NOTICE,
             caseId,
             NoticeQueries.outboxKey(noticeSent.review(), noticeSent.step()),
-            Long.toString(place));
+            Long.toString(sequence));
   }
 
-  private void reminded(AgenciesAsked agenciesAsked, TaskRecipients recipients, long place) {
+  private void reminded(AgenciesAsked agenciesAsked, TaskRecipients recipients, long sequence) {
     PendingTask.in(after).stream()
         .filter(
             task ->
@@ -87,7 +87,7 @@ public record AssignmentNotifier(
             task ->
                 task.owner() instanceof Owner.OfAgency ofAgency
                     && agenciesAsked.agencies().contains(ofAgency.agency()))
-        .forEach(task -> enqueueTask(task, recipients, MailKind.REMINDED, Long.toString(place)));
+        .forEach(task -> enqueueTask(task, recipients, MailKind.REMINDED, Long.toString(sequence)));
   }
 
   private void enqueueTask(

@@ -28,7 +28,7 @@ final class AuditConcernNotifier {
       Assessment after,
       List<JournalEntry> entries) {
     for (JournalEntry entry : entries) {
-      if (entry.what() instanceof AuditEvent.AuditConcernRaised) {
+      if (entry.event() instanceof AuditEvent.AuditConcernRaised) {
         MailEnqueuer mail = MailEnqueuer.of(context.request());
         ReviewType type = after.matter().orElseThrow().type();
         Authority authority =
@@ -46,7 +46,7 @@ final class AuditConcernNotifier {
                 .sorted(Comparator.comparing(PersonId::value))
                 .toList(),
             caseId,
-            KEY_PREFIX + entry.place());
+            KEY_PREFIX + entry.sequence());
       }
     }
   }

@@ -33,8 +33,8 @@ public final class CommentNotifier {
 
   private static boolean causes(JournalEntry entry, CommentTask task) {
     return task.kind() == CommentTask.Kind.COMMENT
-        ? entry.place() == task.round()
-        : entry.what() instanceof CommentEvent.DraftCommented comment
+        ? entry.sequence() == task.round()
+        : entry.event() instanceof CommentEvent.DraftCommented comment
             && comment.review().equals(task.review())
             && comment.document().equals(task.document());
   }

@@ -17,11 +17,15 @@ final class FamilyContactNotifier {
   static void enqueue(CommandContext context, String caseId, List<JournalEntry> entries) {
     for (JournalEntry entry : entries) {
       if (entry.effective()
-          && entry.what() instanceof ContactEvent.FamilyContactNamed named
+          && entry.event() instanceof ContactEvent.FamilyContactNamed named
           && !named.person().equals(context.person())) {
         MailEnqueuer.of(context.request())
             .enqueue(
-                List.of(named.person()), MailKind.YOURS, caseId, KEY, Long.toString(entry.place()));
+                List.of(named.person()),
+                MailKind.YOURS,
+                caseId,
+                KEY,
+                Long.toString(entry.sequence()));
       }
     }
   }

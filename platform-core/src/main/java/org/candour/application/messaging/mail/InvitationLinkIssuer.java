@@ -30,14 +30,14 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
             Ids.next(context.now()),
             invitedPerson.person(),
             MailKind.INVITED.code(),
-            Ids.ofPartnership(context.p()),
+            Ids.ofPartnership(context.partnership()),
             ABOUT,
-            Long.toString(invitedPerson.place()),
+            Long.toString(invitedPerson.sequence()),
             context.now());
     context
         .tx()
         .repository(OutboxRepository.class)
-        .put(context.p(), List.of(row.unbatched(context.now())));
+        .put(context.partnership(), List.of(row.unbatched(context.now())));
   }
 
   /** Generates a link to be passed on manually. */
@@ -47,14 +47,14 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
         .tx()
         .repository(ProvisioningRepository.class)
         .invite(
-            context.p(),
+            context.partnership(),
             new PersonLinkRow(
                 secret.hash(),
                 invitedPerson.person(),
-                invitedPerson.place(),
+                invitedPerson.sequence(),
                 context.now(),
                 invitedPerson.until()));
-    return new IssuedInvitationLink(context.p(), name, secret, invitedPerson.until());
+    return new IssuedInvitationLink(context.partnership(), name, secret, invitedPerson.until());
   }
 
   /**
@@ -66,7 +66,7 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
         .filter(
             invitedPerson ->
                 invitedPerson.isPending() && context.now().isBefore(invitedPerson.until()))
-        .filter(invitedPerson -> Long.toString(invitedPerson.place()).equals(row.occurrence()))
+        .filter(invitedPerson -> Long.toString(invitedPerson.sequence()).equals(row.occurrence()))
         .map(invitedPerson -> issue(invitedPerson, ""));
   }
 
@@ -80,7 +80,8 @@ public record InvitationLinkIssuer(MailEnqueuer context) {
         context
             .data()
             .journal(
-                JournalSubject.ofPartnership(context.p().value()), Ids.ofPartnership(context.p()));
+                JournalSubject.ofPartnership(context.partnership().value()),
+                Ids.ofPartnership(context.partnership()));
     return Engine.roster(journal.entries(), Instant.MAX).invitation(person);
   }
 }

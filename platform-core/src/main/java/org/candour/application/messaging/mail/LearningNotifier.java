@@ -48,13 +48,13 @@ public record LearningNotifier(MailEnqueuer context) {
   /** Notifies the agencies that the new entries of a case concern. */
   public void enqueue(String caseId, List<JournalEntry> appended, List<JournalEntry> all) {
     for (JournalEntry entry : appended) {
-      String occurrence = Long.toString(entry.place());
-      if (entry.what() instanceof LearningEvent.BulletinSent sent) {
+      String occurrence = Long.toString(entry.sequence());
+      if (entry.event() instanceof LearningEvent.BulletinSent sent) {
         ReleaseStatus.of(sent.review(), sent.step(), all)
             .id()
             .ifPresent(id -> enqueue(MailKind.YOURS, caseId, id, sent.agencies(), occurrence));
       }
-      meetingOf(entry.what())
+      meetingOf(entry.event())
           .ifPresent(id -> enqueue(MailKind.YOURS, caseId, id, invited(id, all), occurrence));
     }
   }

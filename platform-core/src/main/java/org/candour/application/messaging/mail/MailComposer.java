@@ -67,7 +67,7 @@ record MailComposer(MailEnqueuer context) {
       return Optional.empty();
     }
     Optional<PersonRow> recipient =
-        context.tx().appointments().people(context.p()).stream()
+        context.tx().appointments().people(context.partnership()).stream()
             .filter(person -> person.person().equals(first.person()))
             .filter(person -> person.address().isPresent())
             .findFirst();
@@ -77,7 +77,7 @@ record MailComposer(MailEnqueuer context) {
     return recipient.map(
         to ->
             new RenderedMail(
-                context.p(),
+                context.partnership(),
                 first.mail(),
                 to.person(),
                 to.name(),
@@ -102,7 +102,12 @@ record MailComposer(MailEnqueuer context) {
     context
         .tx()
         .repository(OutboxRepository.class)
-        .end(context.p(), rows.stream().map(OutboxRow::id).toList(), state, reason, context.now());
+        .end(
+            context.partnership(),
+            rows.stream().map(OutboxRow::id).toList(),
+            state,
+            reason,
+            context.now());
   }
 
   /**

@@ -20,7 +20,8 @@ import org.candour.domain.time.LondonTime;
  * Enqueues emails in the same transaction as the entry they report (transactional outbox). Only ids
  * are stored; {@link MailItemRenderer} renders the text at send time.
  */
-public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+public record MailEnqueuer(
+    PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
   /** How long a person must have had no new notifications before their batch is sent. */
   static final Duration QUIET_PERIOD = Duration.ofMinutes(2);
 
@@ -32,7 +33,7 @@ public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, I
    * Returns the people who can be emailed. Always empty in a sandbox, whose users are demo users.
    */
   public Set<PersonId> reachablePeople() {
-    return SandboxId.isSandbox(p) ? Set.of() : data.reachablePeople();
+    return SandboxId.isSandbox(partnership) ? Set.of() : data.reachablePeople();
   }
 
   /**
@@ -79,7 +80,7 @@ public record MailEnqueuer(PartnershipId p, Store.Tx tx, PartnershipData data, I
             .map(schedule)
             .toList();
     if (!rows.isEmpty()) {
-      tx.repository(OutboxRepository.class).put(p, rows);
+      tx.repository(OutboxRepository.class).put(partnership, rows);
     }
   }
 

@@ -36,12 +36,12 @@ public enum MailFailure {
       "We will try again. If this continues, contact your IT support.");
 
   private final boolean last;
-  private final String says;
+  private final String text;
   private final String remedy;
 
-  MailFailure(boolean last, String says, String remedy) {
+  MailFailure(boolean last, String message, String remedy) {
     this.last = last;
-    this.says = says;
+    this.text = message;
     this.remedy = remedy;
   }
 
@@ -52,7 +52,7 @@ public enum MailFailure {
 
   /** Returns the description of the failure. */
   public String message() {
-    return says;
+    return text;
   }
 
   /** Returns the advice on what to do. */

@@ -36,7 +36,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
       return new MinutesMailRenderer(context).render(row);
     }
     if (PublicMeetingNotifier.handles(row.about())
-        && context.tx().cases().byId(context.p(), row.subject()).isEmpty()) {
+        && context.tx().cases().byId(context.partnership(), row.subject()).isEmpty()) {
       return new PublicMeetingNotifier(context).render(row);
     }
     if (AccountRequestNotifier.handles(row.about())) {
@@ -51,7 +51,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
     return context
         .tx()
         .cases()
-        .byId(context.p(), row.subject())
+        .byId(context.partnership(), row.subject())
         .flatMap(caseRow -> render(row, caseRow));
   }
 
@@ -139,7 +139,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
 
   /** Words a task for a recipient who is not a user, if it is still outstanding. */
   Optional<MailItem> outstandingTask(OutboxRow row, String code) {
-    Optional<CaseRow> caseRow = context.tx().cases().byId(context.p(), row.subject());
+    Optional<CaseRow> caseRow = context.tx().cases().byId(context.partnership(), row.subject());
     if (caseRow.isEmpty()) {
       return Optional.empty();
     }
@@ -193,7 +193,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
                     .map(
                         when ->
                             " We need it for the meeting of "
-                                + step.step().owner().said()
+                                + step.step().owner().displayText()
                                 + " on "
                                 + MailDates.brief(when.day())
                                 + "."))
@@ -253,7 +253,7 @@ record MailItemRenderer(MailEnqueuer context, MailSender sender) {
 
   /** Words an open task that the recipient set for themselves, without its text. */
   private Optional<MailItem> privateTask(OutboxRow row, CaseRow caseRow) {
-    return NoteService.of(context.tx(), context.p(), caseRow.id(), row.person()).stream()
+    return NoteService.of(context.tx(), context.partnership(), caseRow.id(), row.person()).stream()
         .filter(note -> note.about().equals(row.about()) && note.isOpen())
         .flatMap(note -> note.by().stream())
         .findFirst()

@@ -40,15 +40,15 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     members.removeIf(InvitedPerson::isProvisional);
     List<JournalEntry> entries = new ArrayList<>();
     for (OutboxRow row : rows) {
-      Optional<CaseRow> caseRow = context.tx().cases().byId(context.p(), row.subject());
+      Optional<CaseRow> caseRow = context.tx().cases().byId(context.partnership(), row.subject());
       if (caseRow.isPresent()) {
         CaseFile caseFile = data.cases().load(caseRow.get(), context.now()).caseFile();
         members.removeAll(Engine.access(caseFile).excluded().keySet());
         entries.addAll(caseFile.journal());
       } else if (MailKind.of(row.kind()) == MailKind.INVITED) {
-        JournalSubject partnership = JournalSubject.ofPartnership(context.p().value());
+        JournalSubject partnership = JournalSubject.ofPartnership(context.partnership().value());
         data.journal(partnership, row.subject()).entries().stream()
-            .filter(entry -> Long.toString(entry.place()).equals(row.occurrence()))
+            .filter(entry -> Long.toString(entry.sequence()).equals(row.occurrence()))
             .forEach(entries::add);
       }
     }
@@ -78,7 +78,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
   }
 
   private Optional<String> address(PersonId person) {
-    return context.tx().appointments().people(context.p()).stream()
+    return context.tx().appointments().people(context.partnership()).stream()
         .filter(row -> row.person().equals(person))
         .findFirst()
         .flatMap(PersonRow::address);
@@ -97,7 +97,7 @@ record MailSenderResolver(MailEnqueuer context, Framework framework) {
     return context
         .tx()
         .repository(LetterheadRepository.class)
-        .find(context.p())
+        .find(context.partnership())
         .map(LetterheadRow::telephone)
         .filter(number -> !number.isBlank());
   }

@@ -53,5 +53,5 @@ public record MailView(
    * @param reference the case reference; empty for a meeting or if the viewer has no access to the
    *     case
    */
-  public record About(String says, Optional<String> reference) {}
+  public record About(String message, Optional<String> reference) {}
 }

@@ -48,7 +48,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     if (context.reachablePeople().isEmpty()) {
       return;
     }
-    for (MeetingRow row : context.tx().meetings().upcoming(context.p(), context.now())) {
+    for (MeetingRow row : context.tx().meetings().upcoming(context.partnership(), context.now())) {
       followMembership(row.body(), row.meeting(), journal(row.body()));
     }
   }
@@ -87,7 +87,8 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     return context
         .tx()
         .repository(OutboxRepository.class)
-        .about(context.p(), MailKind.MEETING.code(), Ids.ofBody(body), body + "/" + meeting);
+        .about(
+            context.partnership(), MailKind.MEETING.code(), Ids.ofBody(body), body + "/" + meeting);
   }
 
   private static Map<PersonId, InvitationRevision> latest(List<OutboxRow> messages) {
@@ -111,7 +112,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
     return (int)
         journal.stream()
             .filter(JournalEntry::effective)
-            .map(JournalEntry::what)
+            .map(JournalEntry::event)
             .filter(
                 event ->
                     isMove(event, meeting)
@@ -184,7 +185,7 @@ public record MeetingInvitationNotifier(MailEnqueuer context) {
       return RenderedMail.Invitation.Kind.REMOVED;
     }
     return journal.stream()
-            .anyMatch(entry -> entry.effective() && isMove(entry.what(), meeting.meeting()))
+            .anyMatch(entry -> entry.effective() && isMove(entry.event(), meeting.meeting()))
         ? RenderedMail.Invitation.Kind.MOVED
         : RenderedMail.Invitation.Kind.INVITED;
   }

@@ -27,7 +27,7 @@ public record MinutesMailRenderer(MailEnqueuer context) {
     return context
         .tx()
         .repository(DraftMinutesRepository.class)
-        .assignedTo(context.p(), row.person())
+        .assignedTo(context.partnership(), row.person())
         .stream()
         .filter(
             meetingRow -> outboxKey(meetingRow.body(), meetingRow.meeting()).equals(row.about()))

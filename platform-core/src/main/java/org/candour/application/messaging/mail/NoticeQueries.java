@@ -59,7 +59,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
     return context
         .tx()
         .repository(OutboxRepository.class)
-        .ofKind(context.p(), MailKind.NOTICE.code(), SETTLED);
+        .ofKind(context.partnership(), MailKind.NOTICE.code(), SETTLED);
   }
 
   /** Returns the notices that the caller is responsible for sending, in policy order. */
@@ -114,7 +114,7 @@ public record NoticeQueries(RequestContext request, RequestContext.OpenedCase op
         named(recipients.without()),
         recipients.others(),
         !duty.answers().isEmpty()
-            || duty.asks().stream().anyMatch(question -> question.rule().isPresent()),
+            || duty.questions().stream().anyMatch(question -> question.rule().isPresent()),
         sending,
         sending.isPresent() ? Optional.empty() : alreadyNotified(review, duty, recipients));
   }

@@ -48,11 +48,11 @@ public record NoticeRecipients(
     Set<PersonId> to = new TreeSet<>(byId);
     Set<PersonId> without = new TreeSet<>(byId);
     List<String> others = new ArrayList<>();
-    for (Owner who : duty.tells()) {
-      Engine.recipients(caseFile, assessment, review, who).stream()
+    for (Owner owner : duty.tells()) {
+      Engine.recipients(caseFile, assessment, review, owner).stream()
           .filter(person -> !told.contains(person))
           .forEach(person -> (reached.contains(person) ? to : without).add(person));
-      others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, who));
+      others.addAll(Engine.unreachableRecipients(caseFile, assessment, review, owner));
     }
     return new NoticeRecipients(told, to, without, others.stream().distinct().toList());
   }
@@ -64,10 +64,14 @@ public record NoticeRecipients(
   private static Stream<PersonId> deliveredByMail(
       MailEnqueuer context, String caseId, List<KnownEntry> sent) {
     Set<String> places =
-        sent.stream().map(entry -> Long.toString(entry.place())).collect(Collectors.toSet());
+        sent.stream().map(entry -> Long.toString(entry.sequence())).collect(Collectors.toSet());
     return places.isEmpty()
         ? Stream.empty()
-        : context.tx().repository(OutboxRepository.class).sent(context.p(), caseId).stream()
+        : context
+            .tx()
+            .repository(OutboxRepository.class)
+            .sent(context.partnership(), caseId)
+            .stream()
             .filter(row -> row.kind().equals(MailKind.NOTICE.code()))
             .filter(row -> places.contains(row.occurrence()))
             .map(OutboxRow::person);
@@ -87,15 +91,15 @@ public record NoticeRecipients(
     long since =
         Stream.concat(
                 knowns.stream()
-                    .filter(entry -> entry.what() instanceof StepDone)
-                    .map(KnownEntry::place),
+                    .filter(entry -> entry.event() instanceof StepDone)
+                    .map(KnownEntry::sequence),
                 review.steps().stream()
                     .filter(step -> leadsTo(step, duty, review.type()))
-                    .flatMap(step -> step.place().stream()))
+                    .flatMap(step -> step.sequence().stream()))
             .max(Comparator.naturalOrder())
             .orElse(0L);
     return knowns.stream()
-        .filter(entry -> entry.what() instanceof NoticeSent && entry.place() > since)
+        .filter(entry -> entry.event() instanceof NoticeSent && entry.sequence() > since)
         .toList();
   }
 

@@ -11,7 +11,7 @@ import org.candour.domain.time.EventTime;
  * A notice step of the policy, prepared for sending by email.
  *
  * @param name the step name
- * @param says the topic stated in the email
+ * @param message the topic stated in the email
  * @param to the email recipients
  * @param without the intended recipients who have no work email address
  * @param byHand descriptions of the other recipients, who must be notified manually
@@ -23,7 +23,7 @@ public record NoticeView(
     String review,
     String step,
     String name,
-    String says,
+    String message,
     List<Person> to,
     List<Person> without,
     List<String> byHand,

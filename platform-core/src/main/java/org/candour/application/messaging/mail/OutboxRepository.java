@@ -53,13 +53,13 @@ public interface OutboxRepository {
   void retryLater(PartnershipId partnership, String mail, String why, Instant from);
 
   /**
-   * Returns up to {@code most} email notifications that have failed, permanently or so far, newest
-   * first.
+   * Returns up to {@code maximum} email notifications that have failed, permanently or so far,
+   * newest first.
    */
-  List<OutboxRow> notSent(PartnershipId partnership, int most);
+  List<OutboxRow> notSent(PartnershipId partnership, int maximum);
 
   /** Like {@link #notSent}, for webhook deliveries. */
-  List<OutboxRow> undeliveredWebhooks(PartnershipId partnership, int most);
+  List<OutboxRow> undeliveredWebhooks(PartnershipId partnership, int maximum);
 
   /** Requeues a failed email. Returns false if there is none. */
   boolean requeue(PartnershipId partnership, String mail, Instant now);
@@ -76,11 +76,11 @@ public interface OutboxRepository {
   List<OutboxRow> ofKind(PartnershipId partnership, String kind, String excludedReason);
 
   /**
-   * Deletes up to {@code most} sent or dropped notifications created before an instant, except sent
-   * ones of the kind {@code retainedKind}. Those about a meeting stay until it is that old too.
-   * Returns the number deleted.
+   * Deletes up to {@code maximum} sent or dropped notifications created before an instant, except
+   * sent ones of the kind {@code retainedKind}. Those about a meeting stay until it is that old
+   * too. Returns the number deleted.
    */
-  int purge(PartnershipId partnership, Instant before, String retainedKind, int most);
+  int purge(PartnershipId partnership, Instant before, String retainedKind, int maximum);
 
   /** Returns all notifications since an instant, sent or not. */
   List<OutboxRow> since(PartnershipId partnership, Instant since);

@@ -33,7 +33,7 @@ public record PolicyNotifier(MailEnqueuer context) {
     context.enqueue(
         people,
         MailKind.POLICY,
-        Ids.ofPartnership(context.p()),
+        Ids.ofPartnership(context.partnership()),
         news.name().toLowerCase(Locale.ROOT) + "/" + version,
         occurrence);
   }
@@ -89,7 +89,7 @@ public record PolicyNotifier(MailEnqueuer context) {
   }
 
   private boolean hasDraftIn(State state) {
-    return context.tx().repository(DraftRepository.class).all(context.p()).stream()
+    return context.tx().repository(DraftRepository.class).all(context.partnership()).stream()
         .anyMatch(draftRow -> draftRow.state() == state);
   }
 

@@ -81,8 +81,8 @@ record PolicyRecipientMailRenderer(
     return step.step() instanceof Step.Obligation duty
         && duty.tells().stream()
             .anyMatch(
-                who ->
-                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who)
+                owner ->
+                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
                         .contains(row.person()));
   }
 
@@ -129,7 +129,7 @@ record PolicyRecipientMailRenderer(
     return item(
         review.type().name() + " decision",
         "Thank you for contributing to this review. "
-            + Sentence.capitalise(decision.step().owner().said())
+            + Sentence.capitalise(decision.step().owner().displayText())
             + " reached a decision on "
             + MailDates.full(decision.met().orElseThrow().day())
             + ".",
@@ -161,7 +161,10 @@ record PolicyRecipientMailRenderer(
                     .map(
                         day ->
                             overdue(
-                                task.name(), task.owner().said(), day, caseLink("Open the case"))));
+                                task.name(),
+                                task.owner().displayText(),
+                                day,
+                                caseLink("Open the case"))));
   }
 
   /** Words an overdue action by number and owner only, without its text. */

@@ -15,13 +15,13 @@ public record PublicMeetingNotifier(MailEnqueuer context) {
     return about.startsWith(ABOUT);
   }
 
-  public void enqueue(PersonId checker, String body, String meeting, long place) {
+  public void enqueue(PersonId checker, String body, String meeting, long sequence) {
     context.enqueue(
         List.of(checker),
         MailKind.YOURS,
         Ids.ofBody(body),
         ABOUT + body + "/" + meeting,
-        Long.toString(place));
+        Long.toString(sequence));
   }
 
   /** Returns empty if the meeting no longer awaits the recipient. */
@@ -35,7 +35,7 @@ public record PublicMeetingNotifier(MailEnqueuer context) {
             context.data().history())
         .checker(meeting)
         .filter(row.person()::equals)
-        .flatMap(checker -> context.tx().meetings().find(context.p(), body, meeting))
+        .flatMap(checker -> context.tx().meetings().find(context.partnership(), body, meeting))
         .map(
             found ->
                 MailItem.of(

@@ -31,7 +31,7 @@ public final class ReportNotifier {
       List<JournalEntry> appended,
       List<JournalEntry> journal) {
     for (JournalEntry entry : appended) {
-      if (entry.what() instanceof PublicationEvent event) {
+      if (entry.event() instanceof PublicationEvent event) {
         MailEnqueuer.of(context.request())
             .enqueue(
                 ReleaseStatus.of(event.review(), event.step(), journal)
@@ -45,9 +45,9 @@ public final class ReportNotifier {
                 MailKind.YOURS,
                 caseId,
                 RELEASE_PREFIX + event.review(),
-                Long.toString(entry.place()));
+                Long.toString(entry.sequence()));
       }
-      if (entry.what() instanceof ReportEvent.ReportSectionRequested request) {
+      if (entry.event() instanceof ReportEvent.ReportSectionRequested request) {
         MailEnqueuer.of(context.request())
             .enqueue(
                 Stream.of(request.author())
@@ -56,8 +56,8 @@ public final class ReportNotifier {
                 MailKind.YOURS,
                 caseId,
                 SECTIONS,
-                Long.toString(entry.place()));
-      } else if (entry.what() instanceof ReportEvent event
+                Long.toString(entry.sequence()));
+      } else if (entry.event() instanceof ReportEvent event
           && !(event instanceof ReportEvent.ReportSectionSaved)) {
         MailEnqueuer.of(context.request())
             .enqueue(
@@ -69,7 +69,7 @@ public final class ReportNotifier {
                 MailKind.YOURS,
                 caseId,
                 KEY_PREFIX + event.review(),
-                Long.toString(entry.place()));
+                Long.toString(entry.sequence()));
       }
     }
   }

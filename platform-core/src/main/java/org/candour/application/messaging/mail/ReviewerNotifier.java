@@ -19,9 +19,9 @@ public final class ReviewerNotifier {
 
   /** Queues an email about the entry with this sequence number. */
   public static void enqueue(
-      CommandContext context, String caseId, Collection<PersonId> people, long place) {
+      CommandContext context, String caseId, Collection<PersonId> people, long sequence) {
     MailEnqueuer.of(context.request())
-        .enqueue(people, MailKind.YOURS, caseId, KEY_PREFIX + place, Long.toString(place));
+        .enqueue(people, MailKind.YOURS, caseId, KEY_PREFIX + sequence, Long.toString(sequence));
   }
 
   static boolean handles(String about) {
@@ -30,19 +30,19 @@ public final class ReviewerNotifier {
 
   /** Returns empty if the entry was withdrawn or the request has been answered. */
   static Optional<MailItem> render(OutboxRow row, String reference, LoadedCase loaded) {
-    long place = Long.parseLong(row.about().substring(KEY_PREFIX.length()));
+    long sequence = Long.parseLong(row.about().substring(KEY_PREFIX.length()));
     List<KnownEntry> journal = KnownEntry.upTo(Instant.MAX, loaded.journal().entries());
     return journal.stream()
-        .filter(entry -> entry.place() == place && entry.isActive())
+        .filter(entry -> entry.sequence() == sequence && entry.isActive())
         .findFirst()
         .flatMap(entry -> item(entry, journal, reference));
   }
 
   private static Optional<MailItem> item(
       KnownEntry entry, List<KnownEntry> journal, String reference) {
-    if (entry.what() instanceof CommissionEvent.ReviewerAsked asked) {
+    if (entry.event() instanceof CommissionEvent.ReviewerAsked asked) {
       return Commission.of(journal, asked.review())
-          .request(entry.place())
+          .request(entry.sequence())
           .filter(request -> request.reply().isEmpty())
           .map(
               request ->
@@ -57,7 +57,7 @@ public final class ReviewerNotifier {
                       reference));
     }
     return Optional.of(
-        entry.what() instanceof CommissionEvent.ReviewerAppointed
+        entry.event() instanceof CommissionEvent.ReviewerAppointed
             ? item(
                 "You have been appointed to a review",
                 "You have been appointed to lead a review, and can now read its papers.",

@@ -43,7 +43,8 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
     Map<Long, String> recipients = new LinkedHashMap<>(course.recipients(survey.audience()));
     recipients
         .keySet()
-        .removeAll(context.tx().repository(SurveyRepository.class).replied(context.p(), survey));
+        .removeAll(
+            context.tx().repository(SurveyRepository.class).replied(context.partnership(), survey));
     return recipients;
   }
 
@@ -53,10 +54,10 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
         .tx()
         .repository(SurveyRepository.class)
         .addLink(
-            context.p(),
+            context.partnership(),
             secret.hash(),
             new SurveyRepository.SurveyLink(survey, recipient, context.now().plus(VALID_FOR)));
-    return new Issued(context.p(), address, secret);
+    return new Issued(context.partnership(), address, secret);
   }
 
   /** Enqueues a separate email for each recipient. */
@@ -67,7 +68,7 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
         .tx()
         .repository(OutboxRepository.class)
         .put(
-            context.p(),
+            context.partnership(),
             recipients.stream()
                 .map(
                     recipient ->
@@ -109,7 +110,7 @@ public record SurveyLinkIssuer(MailEnqueuer context) {
         .map(
             address ->
                 new RenderedMail(
-                    context.p(),
+                    context.partnership(),
                     row.mail(),
                     row.person(),
                     "colleague",

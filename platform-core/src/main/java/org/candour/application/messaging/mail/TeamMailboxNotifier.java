@@ -23,7 +23,7 @@ record TeamMailboxNotifier(MailEnqueuer context) {
 
   /** Enqueues a separate email if the task's owner is an organisation with a team mailbox. */
   void enqueue(PendingTask task, MailKind kind, String caseId, String occurrence, PersonId author) {
-    if (SandboxId.isSandbox(context.p())
+    if (SandboxId.isSandbox(context.partnership())
         || organisation(task.code()).flatMap(Organisation::mailbox).isEmpty()) {
       return;
     }
@@ -39,7 +39,9 @@ record TeamMailboxNotifier(MailEnqueuer context) {
     context
         .tx()
         .repository(OutboxRepository.class)
-        .put(context.p(), List.of(row.unbatched(context.now().plus(MailEnqueuer.QUIET_PERIOD))));
+        .put(
+            context.partnership(),
+            List.of(row.unbatched(context.now().plus(MailEnqueuer.QUIET_PERIOD))));
   }
 
   /** Returns the organisation named at the end of a task's code or of a row's {@code about}. */
@@ -68,7 +70,7 @@ record TeamMailboxNotifier(MailEnqueuer context) {
                     .map(
                         item ->
                             new RenderedMail(
-                                context.p(),
+                                context.partnership(),
                                 row.mail(),
                                 row.person(),
                                 organisation.displayName(),

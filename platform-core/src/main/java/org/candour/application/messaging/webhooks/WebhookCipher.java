@@ -15,11 +15,11 @@ import org.candour.proof.ByteString;
  * Encrypts and decrypts a webhook's URL and secrets, so that they cannot be read from the database
  * alone.
  */
-record WebhookCipher(PartnershipKeys keys, PartnershipId p, String id) {
+record WebhookCipher(PartnershipKeys keys, PartnershipId partnership, String id) {
   private static final String PURPOSE = "callbacks";
 
   private AesGcmCipher cipher(String what) {
-    return AesGcmCipher.of(keys.of(p, PURPOSE), what + " " + id);
+    return AesGcmCipher.of(keys.of(partnership, PURPOSE), what + " " + id);
   }
 
   ByteString encryptAddress(String address) {

@@ -46,11 +46,11 @@ public record WebhookEnqueuer(
     }
     Set<Long> seen =
         Engine.visibleTo(caseFile, after, webhookRow.person()).journal().stream()
-            .map(JournalEntry::place)
+            .map(JournalEntry::sequence)
             .collect(Collectors.toSet());
     List<JournalEntry> visible =
-        entries.stream().filter(entry -> seen.contains(entry.place())).toList();
-    return ChangeKind.of(visible.stream().map(JournalEntry::what).toList()).stream()
+        entries.stream().filter(entry -> seen.contains(entry.sequence())).toList();
+    return ChangeKind.of(visible.stream().map(JournalEntry::event).toList()).stream()
         .map(ChangeKind::code)
         .filter(webhookRow.kinds()::contains)
         .map(kind -> row(webhookRow, kind, visible.get(visible.size() - 1)));
@@ -68,7 +68,7 @@ public record WebhookEnqueuer(
             kind,
             caseId,
             "",
-            Long.toString(entry.place()),
+            Long.toString(entry.sequence()),
             context.now())
         .toWebhook(webhookRow.id());
   }

@@ -165,7 +165,7 @@ public class WebhookOutbox {
                         .open());
     return file.stream()
         .flatMap(found -> found.journal().entries().stream())
-        .filter(entry -> Long.toString(entry.place()).equals(row.occurrence()))
+        .filter(entry -> Long.toString(entry.sequence()).equals(row.occurrence()))
         .findFirst()
         .map(
             entry ->

@@ -57,7 +57,7 @@ record WebhookUrlValidator(String typed, SsrfGuard guard) {
         || ("http".equalsIgnoreCase(address.getScheme()) && guard.allows(address.getHost()));
   }
 
-  private static Optional<Reason> invalid(String says, String remedy) {
-    return Optional.of(Reason.input(FIELD, says).withRemedy(remedy));
+  private static Optional<Reason> invalid(String message, String remedy) {
+    return Optional.of(Reason.input(FIELD, message).withRemedy(remedy));
   }
 }

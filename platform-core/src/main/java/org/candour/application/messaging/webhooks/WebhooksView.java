@@ -39,7 +39,7 @@ public record WebhooksView(
   /**
    * An undelivered webhook message.
    *
-   * @param says a description of the change
+   * @param message a description of the change
    * @param reference the case reference; empty if the caller has no access to the case or there is
    *     no case
    * @param next the time of the next retry; empty if manual action is needed
@@ -47,7 +47,7 @@ public record WebhooksView(
   public record Undelivered(
       String change,
       String server,
-      String says,
+      String message,
       Optional<String> reference,
       String why,
       Instant since,

@@ -110,8 +110,8 @@ public class InvitationLinkService {
     private final String message;
     private final String remedy;
 
-    Standing(String says, String remedy) {
-      this.message = says;
+    Standing(String message, String remedy) {
+      this.message = message;
       this.remedy = remedy;
     }
 

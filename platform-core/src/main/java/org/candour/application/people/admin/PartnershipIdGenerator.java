@@ -19,9 +19,9 @@ final class PartnershipIdGenerator {
 
   /** Returns the first unused id, adding a numeric suffix if needed. */
   static PartnershipId of(String name, Predicate<PartnershipId> taken) {
-    String words = SandboxId.avoidSandboxSuffix(slug(name));
+    String text = SandboxId.avoidSandboxSuffix(slug(name));
     return Stream.iterate(1, number -> number + 1)
-        .map(number -> new PartnershipId(number == 1 ? words : words + "-" + number))
+        .map(number -> new PartnershipId(number == 1 ? text : text + "-" + number))
         .filter(taken.negate())
         .findFirst()
         .orElseThrow();

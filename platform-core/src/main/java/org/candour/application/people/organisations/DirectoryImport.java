@@ -27,7 +27,7 @@ record DirectoryImport(
     implements TableImport {
   @Override
   public TenantUser user() {
-    return directory.caller().who();
+    return directory.caller().user();
   }
 
   @Override
@@ -44,7 +44,7 @@ record DirectoryImport(
     ImportOrganisations command = new ImportOrganisations(preview.parsedRows(), handOver);
     Outcome<ImportResult> outcome =
         runner.write(
-            directory.caller().who(),
+            directory.caller().user(),
             command,
             CommandOptions.now(),
             Optional.empty(),
@@ -81,6 +81,6 @@ record DirectoryImport(
   }
 
   private ImportService imports() {
-    return new ImportService(queries, directory.caller().who(), "directory");
+    return new ImportService(queries, directory.caller().user(), "directory");
   }
 }

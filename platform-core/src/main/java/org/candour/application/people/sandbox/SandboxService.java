@@ -109,7 +109,7 @@ public class SandboxService {
     return begin(
         caller,
         () ->
-            partnershipService.frameworks(caller.who()).stream()
+            partnershipService.frameworks(caller.user()).stream()
                 .filter(storedFramework -> storedFramework.version() == version)
                 .findFirst()
                 .map(
@@ -122,7 +122,7 @@ public class SandboxService {
    * Creates a sandbox from the last saved text of a draft, which must have no validation errors.
    */
   public Outcome<PartnershipId> begin(Caller caller, String draft) {
-    return begin(caller, () -> draftService.draft(caller.who(), draft).map(PolicySource::of));
+    return begin(caller, () -> draftService.draft(caller.user(), draft).map(PolicySource::of));
   }
 
   /** The policy text to try and its origin. */
@@ -139,7 +139,7 @@ public class SandboxService {
   }
 
   private Outcome<PartnershipId> begin(Caller caller, Supplier<Optional<PolicySource>> wanted) {
-    PartnershipId partnership = caller.who().partnership();
+    PartnershipId partnership = caller.user().partnership();
     if (!caller.inBusinessUnit() || SandboxId.isSandbox(partnership)) {
       return new Outcome.NotFound<>("sandbox");
     }
@@ -168,7 +168,7 @@ public class SandboxService {
     PersonId runner = appointDemoUsers(sandbox, framework);
     store.inTransactionWithRetry(
         tx -> {
-          tx.repository(SandboxRepository.class).actAs(sandbox, caller.who().person(), runner);
+          tx.repository(SandboxRepository.class).actAs(sandbox, caller.user().person(), runner);
           return sandbox;
         });
     recurringDuties.rebuild(sandbox);
@@ -194,7 +194,7 @@ public class SandboxService {
    * Closes every sandbox of a partnership and erases their personal data. False if none was open.
    */
   public boolean close(Caller caller) {
-    PartnershipId partnership = caller.who().partnership();
+    PartnershipId partnership = caller.user().partnership();
     if (!caller.inBusinessUnit()
         || !store.inTransactionWithRetry(
             tx -> tx.repository(SandboxRepository.class).close(partnership))) {
@@ -228,7 +228,7 @@ public class SandboxService {
             new InitialAppointmentService.First(runner.name(), appoint(runner, from, Map.of()))));
     TenantUser by = new TenantUser(sandbox, runner.person());
     Map<String, Value> nothing =
-        framework.appointmentAsks().values().stream()
+        framework.appointmentQuestions().values().stream()
             .filter(ask -> ask.kind() == FieldKind.YES_NO)
             .collect(Collectors.toMap(Field::id, ask -> new Value.YesNo(false)));
     for (SandboxCast.Role role : cast.subList(1, cast.size())) {
@@ -264,7 +264,7 @@ public class SandboxService {
   private Optional<PersonId> member(PartnershipId partnership, PersonId account) {
     return partnershipService
         .resolveCaller(partnershipService.signedIn(partnership, account))
-        .map(caller -> caller.who().person());
+        .map(caller -> caller.user().person());
   }
 
   private SandboxState state(Store.Tx tx, SandboxRow sandboxRow, PersonId person) {

@@ -35,7 +35,7 @@ public record SandboxState(
       return "your draft"
           + sandboxPolicyRef
               .saved()
-              .map(at -> " as saved on " + new AtInstant(at).words())
+              .map(at -> " as saved on " + new AtInstant(at).displayText())
               .orElse("");
     }
     return sandboxPolicyRef.version() == 0

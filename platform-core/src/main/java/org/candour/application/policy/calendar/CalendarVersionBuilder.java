@@ -50,7 +50,7 @@ record CalendarVersionBuilder(RequestContext request) {
     Map<LocalDate, String> days = newest.closures();
     Closures were = Closures.in(before.entries());
     for (Closure closure : Closures.in(after.entries()).all()) {
-      boolean counted = were.at(closure.place()).filter(Closure::counts).isPresent();
+      boolean counted = were.at(closure.sequence()).filter(Closure::counts).isPresent();
       List<LocalDate> dates = Closure.weekdays(closure.from(), closure.until());
       if (closure.counts() && !counted) {
         dates.forEach(day -> days.put(day, CLOSED + closure.name()));

@@ -128,15 +128,15 @@ public record ClosureService(CommandRunner runner, QueryRunner queries) {
    * none pending, if the days were reopened. Empty if the days are open or the caller lacks
    * permission.
    *
-   * @param place the sequence number of the closure
+   * @param sequence the sequence number of the closure
    */
-  public Optional<ClosureImpact> forecastImpact(TenantUser user, long place) {
+  public Optional<ClosureImpact> forecastImpact(TenantUser user, long sequence) {
     return queries.find(
         user,
         ReadKind.CASE,
         request ->
             Engine.closures(partnershipJournal(request).journal().entries())
-                .at(place)
+                .at(sequence)
                 .filter(
                     closure ->
                         request.caller().inBusinessUnit() && closure.state() != Closure.State.OPEN)

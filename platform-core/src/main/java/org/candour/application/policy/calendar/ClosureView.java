@@ -30,8 +30,8 @@ public record ClosureView(
     boolean alone) {
 
   /** Returns the closure with the given sequence number in the partnership's journal. */
-  public Optional<Closure> at(long place) {
-    return closures.at(place);
+  public Optional<Closure> at(long sequence) {
+    return closures.at(sequence);
   }
 
   /** Returns the bank holidays from {@code from} inclusive to {@code until} exclusive, in order. */

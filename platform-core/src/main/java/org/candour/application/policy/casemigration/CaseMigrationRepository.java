@@ -39,8 +39,8 @@ public interface CaseMigrationRepository {
   /** Returns the oldest migration with pending cases. */
   Optional<MigrationRow> oldestPending(PartnershipId partnership);
 
-  /** Returns the first {@code most} cases of a migration that are in this state, in id order. */
-  List<MigrationCaseRow> cases(PartnershipId partnership, String move, State state, int most);
+  /** Returns the first {@code maximum} cases of a migration that are in this state, in id order. */
+  List<MigrationCaseRow> cases(PartnershipId partnership, String move, State state, int maximum);
 
   /** Returns the ids of the cases that any migration has moved to this version. */
   Set<String> moved(PartnershipId partnership, int framework);

@@ -237,7 +237,7 @@ public record CaseMigrationService(
   /**
    * Migrates the next batch of pending cases in a partnership. Returns false if none are pending.
    */
-  public boolean migrateNextBatch(PartnershipId partnership, int most) {
+  public boolean migrateNextBatch(PartnershipId partnership, int maximum) {
     record Waiting(MigrationRow move, List<MigrationCaseRow> cases) {}
     Optional<Waiting> waiting =
         queries
@@ -251,7 +251,7 @@ public record CaseMigrationService(
                                 new Waiting(
                                     move,
                                     tx.repository(CaseMigrationRepository.class)
-                                        .cases(partnership, move.id(), State.WAITING, most))));
+                                        .cases(partnership, move.id(), State.WAITING, maximum))));
     waiting.ifPresent(
         batch -> batch.cases().forEach(row -> migrate(partnership, batch.move(), row)));
     return waiting.isPresent();
@@ -305,7 +305,7 @@ public record CaseMigrationService(
   private static String failureReason(Outcome<String> outcome) {
     if (outcome instanceof Outcome.Refused<String> refused) {
       return refused.reasons().stream()
-          .flatMap(reason -> Stream.concat(Stream.of(reason.says()), reason.remedy().stream()))
+          .flatMap(reason -> Stream.concat(Stream.of(reason.message()), reason.remedy().stream()))
           .collect(Collectors.joining(" "));
     }
     if (outcome instanceof Outcome.NotFound<String> missing) {

@@ -25,7 +25,7 @@ public record DryRunExecutor(
     Store store, ReferenceDataCache cache, PolicyTextService texts, InstantSource clock) {
 
   /** Runs the next batch of cases. Returns false if the partnership has no running dry run. */
-  public boolean runNextBatch(PartnershipId partnership, int most) {
+  public boolean runNextBatch(PartnershipId partnership, int maximum) {
     return store.inTransactionWithRetry(
         tx -> {
           Optional<TrialRow> trial =
@@ -33,22 +33,23 @@ public record DryRunExecutor(
           trial.ifPresent(
               row ->
                   tx.repository(DryRunRepository.class)
-                      .saveProgress(partnership, advanceOrStop(partnership, tx, row, most)));
+                      .saveProgress(partnership, advanceOrStop(partnership, tx, row, maximum)));
           return trial.isPresent();
         });
   }
 
   /** Stops the dry run if the policy text is invalid. */
-  private TrialRow advanceOrStop(PartnershipId partnership, Store.Tx tx, TrialRow trial, int most) {
+  private TrialRow advanceOrStop(
+      PartnershipId partnership, Store.Tx tx, TrialRow trial, int maximum) {
     try {
-      return advance(partnership, tx, trial, most);
+      return advance(partnership, tx, trial, maximum);
     } catch (IllegalArgumentException doesNotCheck) {
       return trial.advance(TrialRow.State.STOPPED, 0, trial.lastCase(), trial.found());
     }
   }
 
-  private TrialRow advance(PartnershipId partnership, Store.Tx tx, TrialRow trial, int most) {
-    List<CaseRow> rows = tx.cases().openAfter(partnership, trial.lastCase(), most);
+  private TrialRow advance(PartnershipId partnership, Store.Tx tx, TrialRow trial, int maximum) {
+    List<CaseRow> rows = tx.cases().openAfter(partnership, trial.lastCase(), maximum);
     Instant now = Clocks.now(clock, partnership, tx);
     PartnershipData data = new PartnershipData(partnership, tx, cache, now);
     VersionTrial attempt = attempt(partnership, tx, data, texts, trial.policy());
@@ -58,7 +59,7 @@ public record DryRunExecutor(
             .map(storedCase -> forecastCase(storedCase, attempt, calendar, now))
             .toList();
     return trial.advance(
-        rows.size() < most ? TrialRow.State.DONE : TrialRow.State.RUNNING,
+        rows.size() < maximum ? TrialRow.State.DONE : TrialRow.State.RUNNING,
         rows.size(),
         rows.isEmpty() ? trial.lastCase() : rows.get(rows.size() - 1).id(),
         TrialFindings.read(trial.found()).plus(found).serialise());

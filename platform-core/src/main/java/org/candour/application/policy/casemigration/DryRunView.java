@@ -98,7 +98,7 @@ public record DryRunView(
    *
    * @param unnamed the number of inaccessible cases, shown only to approvers
    */
-  public record StayView(String says, String remedy, List<String> references, int unnamed) {
+  public record StayView(String message, String remedy, List<String> references, int unnamed) {
     public StayView {
       references = List.copyOf(references);
     }

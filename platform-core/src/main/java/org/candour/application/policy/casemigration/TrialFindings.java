@@ -127,7 +127,7 @@ record TrialFindings(int there, List<Hit> same, List<Change> changes, List<Stayi
   }
 
   private static List<String> words(Reason reason) {
-    return List.of(reason.says(), reason.remedy().orElse(""));
+    return List.of(reason.message(), reason.remedy().orElse(""));
   }
 
   /** Counts a case once, even if the same difference applies to several agencies. */

@@ -47,7 +47,7 @@ import org.candour.proof.SigningKey;
  * @param decision the decision to prove; empty for the whole case
  */
 record CaseExportBuilder(
-    PartnershipId p,
+    PartnershipId partnership,
     Store.Tx tx,
     PartnershipData data,
     CaseView view,
@@ -57,35 +57,43 @@ record CaseExportBuilder(
   byte[] zip(SigningKey key) {
     SignedTreeHead head =
         tx.repository(TreeHeadRepository.class)
-            .newest(p)
+            .newest(partnership)
             .orElseThrow(
-                () -> new IllegalStateException("No tree head of " + p + " is signed yet"));
+                () ->
+                    new IllegalStateException("No tree head of " + partnership + " is signed yet"));
     PartnershipMerkleTree tree = new PartnershipMerkleTree();
-    tx.repository(TreeHeadRepository.class).leaves(p).forEach(tree::put);
+    tx.repository(TreeHeadRepository.class).leaves(partnership).forEach(tree::put);
     List<JournalEntry> shown = new ExportEntrySelector(view, decision).entries();
     // a partly withheld entry is exported as a hash only, because its bytes contain the answers
-    Set<Long> places =
+    Set<Long> sequences =
         shown.stream()
-            .map(JournalEntry::place)
-            .filter(place -> !view.partly().contains(place))
+            .map(JournalEntry::sequence)
+            .filter(sequence -> !view.partly().contains(sequence))
             .collect(Collectors.toCollection(HashSet::new));
-    places.removeAll(withUnprovenErasures(places));
-    List<StoredEntry> stored = tx.journals().of(p, view.id());
+    sequences.removeAll(withUnprovenErasures(sequences));
+    List<StoredEntry> stored = tx.journals().of(partnership, view.id());
     List<EntryWithPath> entries = new ArrayList<>();
     stored.forEach(
-        e -> entries.add(new EntryWithPath(row(e, places.contains(e.place())), Optional.empty())));
+        e ->
+            entries.add(
+                new EntryWithPath(row(e, sequences.contains(e.sequence())), Optional.empty())));
     Map<String, List<EntryWithPath>> bodies = new TreeMap<>();
-    new SittingEvidenceSelector(p, tx, data, tree).of(shown).forEach(bodies::put);
+    new SittingEvidenceSelector(partnership, tx, data, tree).of(shown).forEach(bodies::put);
     bodies.values().forEach(entries::addAll);
     Set<String> leaves = new TreeSet<>(bodies.keySet());
     leaves.add(MerkleLeaf.Kind.JOURNAL.code() + " " + view.id());
     ExportBuilder export =
         ExportBuilder.start(
-            p.value(), view.id(), view.reference(), decision.map(JournalEntry::place), now);
-    addVersionTexts(stored, places, export, leaves);
+            partnership.value(),
+            view.id(),
+            view.reference(),
+            decision.map(JournalEntry::sequence),
+            now);
+    addVersionTexts(stored, sequences, export, leaves);
     return export
-        .addJournals(entries, values(places))
-        .addSignedHead(head, placed(tree, leaves), tx.repository(TreeHeadRepository.class).keys(p))
+        .addJournals(entries, values(sequences))
+        .addSignedHead(
+            head, placed(tree, leaves), tx.repository(TreeHeadRepository.class).keys(partnership))
         .put("READ-ME.txt", ExportReadMe.text(view.reference(), decision.isPresent()))
         .put(
             "summary.txt",
@@ -96,7 +104,8 @@ record CaseExportBuilder(
   private String surveys() {
     return decision.isPresent()
         ? ""
-        : new SurveyExport(p, tx.repository(SurveyRepository.class), view, LondonTime.dayOf(now))
+        : new SurveyExport(
+                partnership, tx.repository(SurveyRepository.class), view, LondonTime.dayOf(now))
             .text();
   }
 
@@ -105,12 +114,12 @@ record CaseExportBuilder(
    * given by their hash too, because the verifier rejects an erasure that the file does not
    * explain.
    */
-  private Set<Long> withUnprovenErasures(Set<Long> places) {
+  private Set<Long> withUnprovenErasures(Set<Long> sequences) {
     return data.cases().load(view.id(), now).journal().entries().stream()
-        .filter(entry -> !places.contains(entry.place()))
+        .filter(entry -> !sequences.contains(entry.sequence()))
         .flatMap(
             entry ->
-                entry.what() instanceof ErasureEvent.ValuesErased erasure
+                entry.event() instanceof ErasureEvent.ValuesErased erasure
                     ? erasure.erased().stream()
                     : Stream.empty())
         .map(ErasureEvent.Erasure::place)
@@ -123,7 +132,7 @@ record CaseExportBuilder(
         .map(
             d -> {
               List<JournalEntry> before =
-                  shown.stream().filter(e -> e.place() < d.place()).toList();
+                  shown.stream().filter(e -> e.sequence() < d.sequence()).toList();
               Instant then = d.metadata().recorded();
               PartnershipData.Journal known =
                   new PartnershipData.Journal(before, ByteString.of(new byte[0]));
@@ -135,7 +144,7 @@ record CaseExportBuilder(
   static AuditEntryRow row(StoredEntry e, boolean shown) {
     return new AuditEntryRow(
         e.subject(),
-        e.place(),
+        e.sequence(),
         e.format(),
         e.previous(),
         e.hash(),
@@ -143,24 +152,25 @@ record CaseExportBuilder(
         Map.of());
   }
 
-  private List<AuditValueRow> values(Set<Long> places) {
-    return tx.journals().values(p, view.id()).stream()
-        .filter(v -> places.contains(v.place()))
+  private List<AuditValueRow> values(Set<Long> sequences) {
+    return tx.journals().values(partnership, view.id()).stream()
+        .filter(v -> sequences.contains(v.sequence()))
         .map(
             v ->
                 new AuditValueRow(
-                    v.subject(), v.place(), v.id(), v.salt(), v.content(), v.erasedAt(), false))
+                    v.subject(), v.sequence(), v.id(), v.salt(), v.content(), v.erasedAt(), false))
         .toList();
   }
 
   /** Adds the framework and calendar versions against which the exported entries were validated. */
   private void addVersionTexts(
-      List<StoredEntry> stored, Set<Long> places, ExportBuilder export, Set<String> leaves) {
-    List<StoredEntry> shown = stored.stream().filter(e -> places.contains(e.place())).toList();
+      List<StoredEntry> stored, Set<Long> sequences, ExportBuilder export, Set<String> leaves) {
+    List<StoredEntry> shown =
+        stored.stream().filter(e -> sequences.contains(e.sequence())).toList();
     Set<Integer> frameworks =
         shown.stream().map(StoredEntry::framework).collect(Collectors.toSet());
     Set<Integer> calendars = shown.stream().map(StoredEntry::calendar).collect(Collectors.toSet());
-    for (StoredFramework storedFramework : tx.partnerships().frameworks(p)) {
+    for (StoredFramework storedFramework : tx.partnerships().frameworks(partnership)) {
       if (frameworks.contains(storedFramework.version())) {
         text(
             MerkleLeaf.Kind.FRAMEWORK,
@@ -170,7 +180,7 @@ record CaseExportBuilder(
             leaves);
       }
     }
-    for (StoredCalendar storedCalendar : tx.partnerships().calendars(p)) {
+    for (StoredCalendar storedCalendar : tx.partnerships().calendars(partnership)) {
       if (calendars.contains(storedCalendar.version())) {
         text(
             MerkleLeaf.Kind.CALENDAR,

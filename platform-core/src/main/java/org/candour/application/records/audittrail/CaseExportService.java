@@ -59,7 +59,7 @@ public class CaseExportService {
    * Exports the proof of the decision with the given sequence number. Empty if the case does not
    * exist for this user or the entry is not a decision they may see.
    */
-  public Optional<Download> ofDecision(TenantUser user, String reference, long place) {
+  public Optional<Download> ofDecision(TenantUser user, String reference, long sequence) {
     signIfAccessible(user, reference);
     return export(
         user,
@@ -67,7 +67,7 @@ public class CaseExportService {
         ReadKind.PROOF,
         (request, view) ->
             view.history().stream()
-                .filter(e -> e.place() == place && isDecision(e))
+                .filter(e -> e.sequence() == sequence && isDecision(e))
                 .findFirst()
                 .map(decision -> file(request, view, Optional.of(decision))));
   }
@@ -88,8 +88,8 @@ public class CaseExportService {
 
   /** Returns whether the entry is a decision that can be proved. */
   static boolean isDecision(JournalEntry entry) {
-    return entry.what() instanceof DecisionEvent.DecisionMade
-        || entry.what() instanceof DecisionEvent.DisagreementSettled;
+    return entry.event() instanceof DecisionEvent.DecisionMade
+        || entry.event() instanceof DecisionEvent.DisagreementSettled;
   }
 
   /**
@@ -107,7 +107,7 @@ public class CaseExportService {
         new CaseExportBuilder(
             request.partnership(), request.tx(), request.data(), view, decision, request.now());
     String name =
-        view.reference() + decision.map(d -> "-decision-" + d.place()).orElse("") + ".zip";
+        view.reference() + decision.map(d -> "-decision-" + d.sequence()).orElse("") + ".zip";
     return new Download(name, ByteString.of(export.zip(heads.key())));
   }
 }

@@ -145,7 +145,7 @@ public record ErasureCleanup(CommandRunner runner, QueryRunner queries) {
   private static List<String> expiredComments(List<JournalEntry> meeting, PartnershipData data) {
     List<String> expired = new ArrayList<>();
     for (JournalEntry entry : meeting) {
-      if (entry.what() instanceof MinutesEvent.MinutesAnswered
+      if (entry.event() instanceof MinutesEvent.MinutesAnswered
           && RetentionStatus.hold(meeting).isEmpty()) {
         RetentionStatus.personal(entry).stream()
             .filter(comment -> hasExpired(entry, MeetingRecords.casesOf(comment, meeting), data))

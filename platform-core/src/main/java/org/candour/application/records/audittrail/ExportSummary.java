@@ -55,10 +55,10 @@ public record ExportSummary(
   private void history(List<String> lines) {
     lines.add("Entries, in the order they were recorded");
     for (JournalEntry entry : shown) {
-      FormattedEntry formattedEntry = words().of(entry);
+      FormattedEntry formattedEntry = formatter().of(entry);
       lines.add("");
       lines.add(
-          entry.place()
+          entry.sequence()
               + ". "
               + formattedEntry.title()
               + ", "
@@ -68,13 +68,13 @@ public record ExportSummary(
               + " by "
               + entry.metadata().by().capacity()
               + (entry.effective() ? "" : " (not valid)"));
-      formattedEntry.says().forEach(says -> lines.add("   " + says));
+      formattedEntry.sentences().forEach(message -> lines.add("   " + message));
       answers(formattedEntry, lines);
       marks(entry, lines);
     }
   }
 
-  private CaseEntryFormatter words() {
+  private CaseEntryFormatter formatter() {
     return new CaseEntryFormatter(
         view.framework(), view.assessment(), view.frameworks(), shown, this::capacity);
   }
@@ -96,18 +96,18 @@ public record ExportSummary(
             formattedAnswer ->
                 lines.add("   " + formattedAnswer.label() + ": " + formattedAnswer.answer()));
     if (formattedEntry.answers().stream().anyMatch(FormattedAnswer::chronology)) {
-      words().fields(formattedEntry.entry()).stream()
+      formatter().fields(formattedEntry.entry()).stream()
           .filter(field -> field.kind() == FieldKind.CHRONOLOGY)
           .forEach(
               field ->
                   chronology(
-                      field, formattedEntry.entry().what().answers().get(field.id()), lines));
+                      field, formattedEntry.entry().event().answers().get(field.id()), lines));
     }
   }
 
   private static void chronology(Field field, @Nullable Value value, List<String> lines) {
     if (value != null && value.open() instanceof Value.Rows rows) {
-      rows.rows().forEach(row -> lines.add("      " + field.words(row)));
+      rows.rows().forEach(row -> lines.add("      " + field.displayText(row)));
     }
   }
 
@@ -128,7 +128,7 @@ public record ExportSummary(
   private final class DecisionSection {
     private final JournalEntry entry;
     private final List<String> lines;
-    private final CaseEntryFormatter formatter = words();
+    private final CaseEntryFormatter formatter = formatter();
 
     DecisionSection(JournalEntry entry, List<String> lines) {
       this.entry = entry;
@@ -136,22 +136,22 @@ public record ExportSummary(
     }
 
     void write() {
-      String review = ExportEntrySelector.review(entry.what());
-      String step = ExportEntrySelector.step(entry.what());
+      String review = ExportEntrySelector.review(entry.event());
+      String step = ExportEntrySelector.step(entry.event());
       String option =
-          entry.what() instanceof DecisionMade made
+          entry.event() instanceof DecisionMade made
               ? made.option()
-              : ((DecisionEvent.DisagreementSettled) entry.what()).option();
+              : ((DecisionEvent.DisagreementSettled) entry.event()).option();
       lines.add("Step: " + formatter.step(review, step));
       lines.add("Decided: " + formatter.choice(review, step, option));
-      lines.add("Happened: " + entry.metadata().happened().words());
+      lines.add("Happened: " + entry.metadata().happened().displayText());
       lines.add(
           "Recorded: "
               + LondonTime.format(entry.metadata().recorded())
               + " by "
               + entry.metadata().by().capacity()
               + ", as entry "
-              + entry.place());
+              + entry.sequence());
       lines.add("Status: " + (entry.effective() ? "valid" : "not valid"));
       lines.add(
           "Checked against: version "
@@ -202,7 +202,7 @@ public record ExportSummary(
 
     private void sitting() {
       Optional<Sitting> sitting =
-          entry.what() instanceof DecisionMade made ? made.sitting() : Optional.empty();
+          entry.event() instanceof DecisionMade made ? made.sitting() : Optional.empty();
       sitting.ifPresent(
           otherSitting -> {
             section("Meeting (" + otherSitting.body() + ")");
@@ -251,7 +251,8 @@ public record ExportSummary(
     }
 
     private void endorsements() {
-      List<JournalEntry> later = shown.stream().filter(e -> e.place() > entry.place()).toList();
+      List<JournalEntry> later =
+          shown.stream().filter(e -> e.sequence() > entry.sequence()).toList();
       section("Later responses");
       if (later.isEmpty()) {
         lines.add("   None recorded.");
@@ -259,9 +260,9 @@ public record ExportSummary(
       for (JournalEntry journalEntry : later) {
         lines.add(
             "   Entry "
-                + journalEntry.place()
+                + journalEntry.sequence()
                 + ", "
-                + journalEntry.metadata().happened().words()
+                + journalEntry.metadata().happened().displayText()
                 + ": "
                 + formatter.title(journalEntry)
                 + ", by "

@@ -34,7 +34,7 @@ record RefusalLogQuery(RequestContext request) {
     long newer = (number - 1L) * size;
     long chained =
         journals.newest(partnership, RefusalEntry.SUBJECT, 1, 0).stream()
-            .mapToLong(StoredEntry::place)
+            .mapToLong(StoredEntry::sequence)
             .sum();
     List<RefusalRow> rows = new ArrayList<>();
     journals

@@ -31,7 +31,8 @@ import org.candour.engine.retention.RetentionStatus;
  * Entries that the service writes itself: that its database was restored, and erasures that
  * complete a user's earlier decision. They are not validated, because that decision already was.
  */
-record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, Instant now) {
+record RestoreEntryWriter(
+    PartnershipId partnershipId, Store.Tx tx, PartnershipData data, Instant now) {
   private static final String REPEATED_ERASURE_REASON =
       "Erased again after the database was restored from a backup that still contained it.";
 
@@ -43,7 +44,7 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
     PartnershipData.Journal own = partnership().journal();
     List<DatabaseRestored> recorded =
         own.entries().stream()
-            .map(JournalEntry::what)
+            .map(JournalEntry::event)
             .filter(DatabaseRestored.class::isInstance)
             .map(DatabaseRestored.class::cast)
             .toList();
@@ -59,7 +60,11 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
     }
     if (!toRecord.isEmpty()) {
       entries()
-          .append(JournalSubject.ofPartnership(p.value()), Ids.ofPartnership(p), own, toRecord);
+          .append(
+              JournalSubject.ofPartnership(partnershipId.value()),
+              Ids.ofPartnership(partnershipId),
+              own,
+              toRecord);
     }
   }
 
@@ -74,7 +79,7 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
 
   /** The same with another reason, or with none. */
   boolean erase(String id, Set<String> values, Map<String, Value> reason) {
-    List<StoredEntry> stored = tx.journals().newest(p, id, 1, 0);
+    List<StoredEntry> stored = tx.journals().newest(partnershipId, id, 1, 0);
     if (stored.isEmpty()) {
       return false; // the journal was created after the backup
     }
@@ -86,19 +91,21 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
     if (erasures.isEmpty()) {
       return false;
     }
-    ValuesErased what = new ValuesErased(erasures, reason);
+    ValuesErased event = new ValuesErased(erasures, reason);
     boolean whole =
         subject.kind() == JournalSubject.Kind.CASE && wasErasedByRetention(id, before, values);
     List<JournalEvent> events =
         whole
-            ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), what)
-            : List.of(what);
+            ? List.of(new RetentionEnded(Optional.empty(), Optional.empty()), event)
+            : List.of(event);
     entries().append(subject, id, before, events);
     data.eraseValues(id, before.entries(), events, now);
     if (subject.kind() == JournalSubject.Kind.CASE) {
       entries().reproject(id, data.journal(subject, id));
       if (whole) {
-        tx.cases().updateRetention(p, id, RetentionStatus.hold(before.entries()).isPresent(), true);
+        tx.cases()
+            .updateRetention(
+                partnershipId, id, RetentionStatus.hold(before.entries()).isPresent(), true);
       }
     } else if (subject.kind() == JournalSubject.Kind.PARTNERSHIP) {
       partnership().reprojectAfterErasure(before);
@@ -130,10 +137,10 @@ record RestoreEntryWriter(PartnershipId p, Store.Tx tx, PartnershipData data, In
   }
 
   private PartnershipJournal partnership() {
-    return new PartnershipJournal(p, tx, data, now);
+    return new PartnershipJournal(partnershipId, tx, data, now);
   }
 
   private ServiceEntries entries() {
-    return new ServiceEntries(p, tx, data, now);
+    return new ServiceEntries(partnershipId, tx, data, now);
   }
 }

@@ -43,7 +43,7 @@ import org.candour.proof.PartnershipMerkleTree;
  * included, at least by its hash.
  */
 record SittingEvidenceSelector(
-    PartnershipId p, Store.Tx tx, PartnershipData data, PartnershipMerkleTree tree) {
+    PartnershipId partnership, Store.Tx tx, PartnershipData data, PartnershipMerkleTree tree) {
 
   /**
    * Returns the entries in sequence order with their Merkle inclusion paths, by the key of the
@@ -52,7 +52,7 @@ record SittingEvidenceSelector(
   Map<String, List<EntryWithPath>> of(List<JournalEntry> ofCase) {
     Map<String, List<Sitting>> byBody = new LinkedHashMap<>();
     for (JournalEntry entry : ofCase) {
-      sitting(entry.what())
+      sitting(entry.event())
           .ifPresent(s -> byBody.computeIfAbsent(s.body(), b -> new ArrayList<>()).add(s));
     }
     Map<String, List<EntryWithPath>> shown = new TreeMap<>();
@@ -79,28 +79,28 @@ record SittingEvidenceSelector(
   }
 
   private List<EntryWithPath> of(String body, List<Sitting> sittings, MerkleLeaf leaf) {
-    List<StoredEntry> stored = tx.journals().of(p, Ids.ofBody(body));
+    List<StoredEntry> stored = tx.journals().of(partnership, Ids.ofBody(body));
     List<ByteString> hashes =
-        stored.stream().limit(leaf.place()).map(e -> Merkle.leaf(e.hash())).toList();
+        stored.stream().limit(leaf.sequence()).map(e -> Merkle.leaf(e.hash())).toList();
     Set<Long> content = new HashSet<>();
-    Set<Long> places = new HashSet<>();
+    Set<Long> sequences = new HashSet<>();
     for (JournalEntry entry :
         data.journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries()) {
       for (Sitting sitting : sittings) {
-        if (concerns(entry.what(), sitting, content)) {
-          content.add(entry.place());
+        if (concerns(entry.event(), sitting, content)) {
+          content.add(entry.sequence());
         }
       }
     }
-    sittings.forEach(s -> places.add(s.place()));
-    places.addAll(content);
+    sittings.forEach(s -> sequences.add(s.place()));
+    sequences.addAll(content);
     return stored.stream()
-        .filter(e -> places.contains(e.place()) && e.place() <= leaf.place())
+        .filter(e -> sequences.contains(e.sequence()) && e.sequence() <= leaf.sequence())
         .map(
             e ->
                 new EntryWithPath(
-                    CaseExportBuilder.row(e, content.contains(e.place())),
-                    Optional.of(Merkle.path(hashes, (int) e.place() - 1))))
+                    CaseExportBuilder.row(e, content.contains(e.sequence())),
+                    Optional.of(Merkle.path(hashes, (int) e.sequence() - 1))))
         .toList();
   }
 

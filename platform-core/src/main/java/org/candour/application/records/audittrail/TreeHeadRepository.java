@@ -24,7 +24,7 @@ public interface TreeHeadRepository {
   Optional<SignedTreeHead> newest(PartnershipId partnership);
 
   /** Returns the tree heads after this counter, in order. */
-  List<SignedTreeHead> after(PartnershipId partnership, long counter, int most);
+  List<SignedTreeHead> after(PartnershipId partnership, long counter, int maximum);
 
   /** Returns the leaves as of the latest tree head. */
   List<MerkleLeaf> leaves(PartnershipId partnership);
@@ -37,13 +37,13 @@ public interface TreeHeadRepository {
   void append(PartnershipId partnership, SignedTreeHead head, List<MerkleLeaf> changedLeaves);
 
   /** The tip of a journal: its last sequence number and hash. */
-  record End(String subject, long place, ByteString hash) {}
+  record End(String subject, long sequence, ByteString hash) {}
 
   /** Returns the tip of each journal, ordered by subject. */
   List<End> ends(PartnershipId partnership);
 
   /** An entry reduced to its link in the hash chain. */
-  record Link(long place, ByteString previous, ByteString hash) {}
+  record Link(long sequence, ByteString previous, ByteString hash) {}
 
   /**
    * Returns the chain links of the given journals, in sequence order. Unknown journals yield none.

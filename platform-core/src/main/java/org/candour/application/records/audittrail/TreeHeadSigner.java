@@ -142,17 +142,17 @@ public class TreeHeadSigner {
   }
 
   private final class Following implements TreeHeadDirectory.HeadSource {
-    private final PartnershipId p;
+    private final PartnershipId partnership;
     private final OptionalLong kept;
 
     Following(PartnershipId partnership, OptionalLong kept) {
-      this.p = partnership;
+      this.partnership = partnership;
       this.kept = kept;
     }
 
     @Override
     public List<SignedTreeHead> heads(long counter) {
-      return after(p, counter);
+      return after(partnership, counter);
     }
 
     @Override
@@ -207,14 +207,14 @@ public class TreeHeadSigner {
   private static final class IntegrityException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    IntegrityException(String says) {
-      super(says, null, false, false);
+    IntegrityException(String message) {
+      super(message, null, false, false);
     }
   }
 
   /** Signs one head within a transaction. */
   private final class Signing {
-    private final PartnershipId p;
+    private final PartnershipId partnership;
     private final TreeHeadRepository heads;
     private final PartnershipRepository partnerships;
     private final Map<String, MerkleLeaf> before = new HashMap<>();
@@ -222,16 +222,16 @@ public class TreeHeadSigner {
 
     Signing(
         PartnershipId partnership, TreeHeadRepository heads, PartnershipRepository partnerships) {
-      this.p = partnership;
+      this.partnership = partnership;
       this.heads = heads;
       this.partnerships = partnerships;
     }
 
     Optional<SignedTreeHead> sign() {
       Instant now = Clocks.now(clock);
-      Optional<TreeHead> last = heads.newest(p).map(SignedTreeHead::head);
+      Optional<TreeHead> last = heads.newest(partnership).map(SignedTreeHead::head);
       PartnershipMerkleTree tree = new PartnershipMerkleTree();
-      heads.leaves(p).forEach(leaf -> before.put(leaf.key(), leaf));
+      heads.leaves(partnership).forEach(leaf -> before.put(leaf.key(), leaf));
       before.values().forEach(tree::put);
       texts();
       journals();
@@ -240,15 +240,15 @@ public class TreeHeadSigner {
         return Optional.empty();
       }
       newLeaves.forEach(tree::put);
-      heads.addKey(p, key.publicKey(), now);
+      heads.addKey(partnership, key.publicKey(), now);
       SignedTreeHead signed = key.sign(head(tree, last, now));
-      heads.append(p, signed, newLeaves);
+      heads.append(partnership, signed, newLeaves);
       return Optional.of(signed);
     }
 
     private TreeHead head(PartnershipMerkleTree tree, Optional<TreeHead> last, Instant now) {
       return new TreeHead(
-          p.value(),
+          partnership.value(),
           last.map(TreeHead::counter).orElse(0L) + 1,
           last.map(TreeHead::made).filter(now::isBefore).orElse(now),
           tree.size(),
@@ -259,14 +259,14 @@ public class TreeHeadSigner {
     }
 
     private void texts() {
-      for (StoredFramework storedFramework : partnerships.frameworks(p)) {
+      for (StoredFramework storedFramework : partnerships.frameworks(partnership)) {
         text(
             MerkleLeaf.ofText(
                 MerkleLeaf.Kind.FRAMEWORK,
                 storedFramework.version(),
                 storedFramework.text().sha256()));
       }
-      for (StoredCalendar storedCalendar : partnerships.calendars(p)) {
+      for (StoredCalendar storedCalendar : partnerships.calendars(partnership)) {
         text(
             MerkleLeaf.ofText(
                 MerkleLeaf.Kind.CALENDAR,
@@ -290,10 +290,12 @@ public class TreeHeadSigner {
 
     private void journals() {
       Map<String, Optional<MerkleLeaf>> changed = new LinkedHashMap<>();
-      for (TreeHeadRepository.End end : heads.ends(p)) {
+      for (TreeHeadRepository.End end : heads.ends(partnership)) {
         MerkleLeaf signed = before.remove(MerkleLeaf.Kind.JOURNAL.code() + " " + end.subject());
         boolean same =
-            signed != null && signed.place() == end.place() && signed.hash().equals(end.hash());
+            signed != null
+                && signed.sequence() == end.sequence()
+                && signed.hash().equals(end.hash());
         if (!same) {
           changed.put(end.subject(), Optional.ofNullable(signed));
         }
@@ -302,13 +304,13 @@ public class TreeHeadSigner {
         throw new IntegrityException("a signed journal is missing");
       }
       List<String> subjects = new ArrayList<>(changed.keySet());
-      if (!folder.hasErasureList(p.value())) {
+      if (!folder.hasErasureList(partnership.value())) {
         exportErasures(List.of());
       }
       for (int from = 0; from < subjects.size(); from += JOURNAL_BATCH_SIZE) {
         List<String> batch =
             subjects.subList(from, Math.min(subjects.size(), from + JOURNAL_BATCH_SIZE));
-        Map<String, List<TreeHeadRepository.Link>> links = heads.links(p, batch);
+        Map<String, List<TreeHeadRepository.Link>> links = heads.links(partnership, batch);
         exportErasures(batch);
         for (String subject : batch) {
           newLeaves.add(
@@ -326,10 +328,10 @@ public class TreeHeadSigner {
      */
     private void exportErasures(List<String> subjects) {
       try {
-        List<String> anew = new ArrayList<>(heads.erased(p, subjects));
-        anew.removeAll(folder.erased(p.value()));
-        if (!anew.isEmpty() || !folder.hasErasureList(p.value())) {
-          folder.erased(p.value(), anew);
+        List<String> anew = new ArrayList<>(heads.erased(partnership, subjects));
+        anew.removeAll(folder.erased(partnership.value()));
+        if (!anew.isEmpty() || !folder.hasErasureList(partnership.value())) {
+          folder.erased(partnership.value(), anew);
         }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -346,13 +348,13 @@ public class TreeHeadSigner {
       ByteString previous = TreeHead.start();
       boolean held = signed.isEmpty();
       for (TreeHeadRepository.Link link : links) {
-        if (link.place() != tree.size() + 1 || !link.previous().equals(previous)) {
+        if (link.sequence() != tree.size() + 1 || !link.previous().equals(previous)) {
           throw new IntegrityException(
-              "the journal " + subject + " breaks off at entry " + link.place());
+              "the journal " + subject + " breaks off at entry " + link.sequence());
         }
         tree.add(Merkle.leaf(link.hash()));
         previous = link.hash();
-        if (signed.isPresent() && signed.get().place() == tree.size()) {
+        if (signed.isPresent() && signed.get().sequence() == tree.size()) {
           held = signed.get().hash().equals(previous) && signed.get().entries().equals(tree.root());
         }
       }

@@ -157,7 +157,7 @@ public final class Copies {
         request.data().journal(JournalSubject.ofBody(body), Ids.ofBody(body)).entries();
     Set<String> items =
         journal.stream()
-            .flatMap(entry -> itemAboutCase(entry.what()).stream())
+            .flatMap(entry -> itemAboutCase(entry.event()).stream())
             .collect(Collectors.toSet());
     addElsewhere(
         Ids.ofBody(body),

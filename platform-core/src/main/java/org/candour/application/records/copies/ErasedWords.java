@@ -74,24 +74,24 @@ final class ErasedWords {
 
   /** Returns the entry with only those of its personal values. */
   private static JournalEntry only(JournalEntry entry, Predicate<ErasureEvent.Erasure> wanted) {
-    Map<String, Value> answers = new HashMap<>(entry.what().answers());
+    Map<String, Value> answers = new HashMap<>(entry.event().answers());
     RetentionStatus.personal(entry).stream()
         .filter(wanted.negate())
         .forEach(value -> answers.remove(value.field()));
-    return entry.withEvent(entry.what().withAnswers(answers));
+    return entry.withEvent(entry.event().withAnswers(answers));
   }
 
   private void remember(JournalEntry gone) {
-    gone.what()
+    gone.event()
         .answers()
         .forEach(
             (field, value) -> {
-              if (value instanceof Value.Personal && gone.what().attachedFile().isEmpty()) {
+              if (value instanceof Value.Personal && gone.event().attachedFile().isEmpty()) {
                 if (value.open() instanceof Value.Text text
                     && text.text().strip().length() >= SHORTEST_QUOTATION) {
-                  quotable.put(text.text().strip(), gone.what().getClass());
+                  quotable.put(text.text().strip(), gone.event().getClass());
                 }
-                if (gone.what() instanceof ReviewEvent.FactsRecorded
+                if (gone.event() instanceof ReviewEvent.FactsRecorded
                     && CaseSubject.identifies(field)) {
                   facts.add(Map.entry(field, value.open()));
                 }

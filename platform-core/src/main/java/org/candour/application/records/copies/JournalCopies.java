@@ -64,8 +64,8 @@ final class JournalCopies {
     this.chosen = chosen;
     for (JournalEntry entry : journal) {
       for (Erasure answer : RetentionStatus.personal(entry)) {
-        if (!chosen.contains(answer) && entry.what().attachedFile().isEmpty()) {
-          Value left = rule.apply(original(entry).what(), answer, valueOf(answer));
+        if (!chosen.contains(answer) && entry.event().attachedFile().isEmpty()) {
+          Value left = rule.apply(original(entry).event(), answer, valueOf(answer));
           if (!left.equals(valueOf(answer))) {
             add(entry, answer, left);
           }
@@ -91,48 +91,51 @@ final class JournalCopies {
     return value instanceof Value.Text text ? new Value.Text(redaction.apply(text.text())) : value;
   }
 
-  private JournalEntry entry(long place) {
-    return journal.get((int) place - 1);
+  private JournalEntry entry(long sequence) {
+    return journal.get((int) sequence - 1);
   }
 
   private Value valueOf(Erasure answer) {
     return entry(answer.place())
-        .what()
+        .event()
         .answers()
         .getOrDefault(answer.field(), new Value.Erased())
         .open();
   }
 
   private JournalEntry original(JournalEntry entry) {
-    return entry.what() instanceof Corrected correction ? entry(correction.place()) : entry;
+    return entry.event() instanceof Corrected correction ? entry(correction.place()) : entry;
   }
 
   private void add(JournalEntry entry, Erasure answer, Value left) {
-    long place =
-        entry.what() instanceof Corrected correction && correction.field().equals(answer.field())
+    long sequence =
+        entry.event() instanceof Corrected correction && correction.field().equals(answer.field())
             ? correction.place()
-            : entry.place();
+            : entry.sequence();
     boolean superseded =
         journal.stream()
             .anyMatch(
                 later ->
-                    later.place() > entry.place()
-                        && later.what() instanceof Corrected correction
-                        && correction.place() == place
+                    later.sequence() > entry.sequence()
+                        && later.event() instanceof Corrected correction
+                        && correction.place() == sequence
                         && correction.field().equals(answer.field()));
     boolean whole =
-        superseded || left instanceof Value.Erased || left.words().equals(Value.Erased.MARKER);
+        superseded
+            || left instanceof Value.Erased
+            || left.displayText().equals(Value.Erased.MARKER);
     String what =
-        entry.what() instanceof ReportEvent.ReportFiguresFrozen
+        entry.event() instanceof ReportEvent.ReportFiguresFrozen
             ? "Quotation in the report"
-            : Sentence.capitalise(Sentence.ofId(StoredNames.of(original(entry).what().getClass())));
+            : Sentence.capitalise(
+                Sentence.ofId(StoredNames.of(original(entry).event().getClass())));
     if (list(
         entry,
         superseded ? what + ", earlier wording" : what,
         whole ? Copy.Fate.ERASED : Copy.Fate.REDACTED)) {
       erased.add(answer);
       if (!whole) {
-        corrections.add(new Corrected(place, answer.field(), Map.of(answer.field(), left)));
+        corrections.add(new Corrected(sequence, answer.field(), Map.of(answer.field(), left)));
       }
     }
   }
@@ -143,23 +146,23 @@ final class JournalCopies {
   private void addPrintedReports() {
     Set<Long> changed =
         Stream.concat(chosen.stream(), erased.stream())
-            .map(answer -> original(entry(answer.place())).place())
+            .map(answer -> original(entry(answer.place())).sequence())
             .collect(Collectors.toSet());
     Map<String, Long> sections = new HashMap<>();
     Optional<JournalEntry> document = Optional.empty();
     for (JournalEntry entry : journal) {
-      if (entry.what() instanceof ReportEvent.ReportSectionSaved saved) {
-        sections.put(saved.section(), entry.place());
-      } else if (entry.what() instanceof FileEvent.FileAttached file
+      if (entry.event() instanceof ReportEvent.ReportSectionSaved saved) {
+        sections.put(saved.section(), entry.sequence());
+      } else if (entry.event() instanceof FileEvent.FileAttached file
           && file.document().isPresent()) {
         document = Optional.of(entry);
-      } else if (entry.what() instanceof ReportEvent.ReportFiguresFrozen
-          && (changed.contains(entry.place())
+      } else if (entry.event() instanceof ReportEvent.ReportFiguresFrozen
+          && (changed.contains(entry.sequence())
               || !Collections.disjoint(changed, sections.values()))) {
         document
             .filter(
                 file ->
-                    !changed.contains(file.place()) && !RetentionStatus.personal(file).isEmpty())
+                    !changed.contains(file.sequence()) && !RetentionStatus.personal(file).isEmpty())
             .ifPresent(file -> addFile(file, "Stored PDF of the report"));
       }
     }
@@ -175,12 +178,12 @@ final class JournalCopies {
 
   private List<JournalEntry> files(Predicate<JournalEvent> wanted) {
     return journal.stream()
-        .filter(entry -> entry.what().attachedFile().isPresent())
+        .filter(entry -> entry.event().attachedFile().isPresent())
         .filter(
             entry ->
                 RetentionStatus.personal(entry).stream()
                     .anyMatch(answer -> !chosen.contains(answer) && !erased.contains(answer)))
-        .filter(entry -> wanted.test(entry.what()))
+        .filter(entry -> wanted.test(entry.event()))
         .toList();
   }
 
@@ -188,7 +191,7 @@ final class JournalCopies {
     if (list(file, what, Copy.Fate.ERASED)) {
       ErasureCommand.Erase command =
           new ErasureCommand.Erase(
-              List.of(new ErasureCommand.Erase.Answer(file.place(), AttachedFile.HASH)), "");
+              List.of(new ErasureCommand.Erase.Answer(file.sequence(), AttachedFile.HASH)), "");
       PersonalValueEraser.toEvent(command, journal).erased().stream()
           .filter(
               answer ->
@@ -205,11 +208,11 @@ final class JournalCopies {
         .flatMap(release -> release.live().stream())
         .anyMatch(
             edition ->
-                edition.content().number() == entry.place()
-                    || edition.content().event().files().contains(entry.place()))) {
+                edition.content().number() == entry.sequence()
+                    || edition.content().event().files().contains(entry.sequence()))) {
       outcome = Copy.Fate.PUBLISHED;
     }
-    listed.add(new Copy(where + ", entry " + entry.place() + ": " + what, outcome));
+    listed.add(new Copy(where + ", entry " + entry.sequence() + ": " + what, outcome));
     return outcome == fate;
   }
 

@@ -58,7 +58,7 @@ public final class ReportQuotations {
 
   private static Optional<String> part(Value answer, String name) {
     return answer.open() instanceof Value.Rows table
-        ? table.rows().stream().findFirst().map(row -> row.get(name)).map(Value::words)
+        ? table.rows().stream().findFirst().map(row -> row.get(name)).map(Value::displayText)
         : Optional.empty();
   }
 
@@ -75,7 +75,7 @@ public final class ReportQuotations {
 
   private Stream<String> inJournal(String id) {
     return data.journal(JournalSubject.ofCase(id), id).entries().stream()
-        .flatMap(entry -> entry.what().answers().values().stream())
+        .flatMap(entry -> entry.event().answers().values().stream())
         .flatMap(ReportQuotations::texts);
   }
 
@@ -99,8 +99,8 @@ public final class ReportQuotations {
   /** Returns the value ids of the quotations in a report's journal whose original has gone. */
   public Set<String> withoutOriginal(List<JournalEntry> report) {
     return report.stream()
-        .filter(entry -> entry.what() instanceof ReportFiguresFrozen)
-        .flatMap(entry -> entry.what().answers().entrySet().stream())
+        .filter(entry -> entry.event() instanceof ReportFiguresFrozen)
+        .flatMap(entry -> entry.event().answers().entrySet().stream())
         .filter(answer -> answer.getKey().startsWith(ReportFiguresFrozen.QUOTATION))
         .map(Map.Entry::getValue)
         .filter(this::hasNoOriginal)

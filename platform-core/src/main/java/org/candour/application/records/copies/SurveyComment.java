@@ -19,7 +19,7 @@ public record SurveyComment(SurveyRepository.Survey survey, SurveyRepository.Sur
     return journal.stream()
         .flatMap(
             entry ->
-                entry.what() instanceof LearningEvent.SurveySent sent
+                entry.event() instanceof LearningEvent.SurveySent sent
                     ? Stream.of(new SurveyRepository.Survey(matter, sent.review(), sent.audience()))
                     : Stream.empty())
         .distinct()

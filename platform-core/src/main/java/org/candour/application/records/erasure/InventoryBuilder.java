@@ -71,12 +71,12 @@ record InventoryBuilder(RequestContext request) {
   Inventory ofCase(RequestContext.OpenedCase opened) {
     CaseView view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
     Map<Long, JournalEntry> visible =
-        view.history().stream().collect(Collectors.toMap(JournalEntry::place, entry -> entry));
-    CaseEntryFormatter formatter = view.words();
+        view.history().stream().collect(Collectors.toMap(JournalEntry::sequence, entry -> entry));
+    CaseEntryFormatter formatter = view.formatter();
     List<Inventory.Target> targets = new ArrayList<>();
     for (JournalEntry entry : opened.journal().entries()) {
       List<Erasure> hidden = new ArrayList<>(RetentionStatus.personal(entry));
-      JournalEntry shown = visible.get(entry.place());
+      JournalEntry shown = visible.get(entry.sequence());
       if (shown != null && !hidden.isEmpty()) {
         List<Erasure> readable = RetentionStatus.personal(shown);
         hidden.removeAll(readable);
@@ -94,7 +94,7 @@ record InventoryBuilder(RequestContext request) {
       }
       if (!hidden.isEmpty()) {
         String label =
-            entry.what().attachedFile().isPresent()
+            entry.event().attachedFile().isPresent()
                 ? "A file that you cannot see"
                 : "Answers that you cannot see";
         targets.add(target(entry, hidden, label, true));
@@ -146,7 +146,7 @@ record InventoryBuilder(RequestContext request) {
             .flatMap(review -> review.type().step(draft.step()));
     Optional<String> noticeField =
         step.stream()
-            .flatMap(found -> found.asks().stream())
+            .flatMap(found -> found.questions().stream())
             .map(PathwayQuestion::field)
             .filter(field -> field.kind() == FieldKind.NARRATIVE || field.kind() == FieldKind.TEXT)
             .map(Field::id)
@@ -196,7 +196,7 @@ record InventoryBuilder(RequestContext request) {
     }
     Map<String, String> caseByItem = new HashMap<>();
     for (JournalEntry entry : entries) {
-      if (entry.what() instanceof AgendaEvent.ItemListed item) {
+      if (entry.event() instanceof AgendaEvent.ItemListed item) {
         caseByItem.put(item.item(), item.caseId());
       }
     }
@@ -209,7 +209,7 @@ record InventoryBuilder(RequestContext request) {
                       MeetingRecords.casesOf(value, entries).stream().allMatch(request::hasAccess))
               .toList();
       targets.addAll(
-          values(entry, accessible, field -> meetingLabel(entry.what(), field, caseByItem)));
+          values(entry, accessible, field -> meetingLabel(entry.event(), field, caseByItem)));
     }
     for (MinutesTextRow row :
         request
@@ -282,7 +282,7 @@ record InventoryBuilder(RequestContext request) {
     Map<String, List<Erasure>> organisationNames = new LinkedHashMap<>();
     for (JournalEntry entry : journal) {
       List<Erasure> values = new ArrayList<>(RetentionStatus.personal(entry));
-      if (entry.what() instanceof OrganisationEvent.OrganisationRecorded recorded) {
+      if (entry.event() instanceof OrganisationEvent.OrganisationRecorded recorded) {
         List<Erasure> naming =
             values.stream().filter(value -> ORGANISATION_NAMES.contains(value.field())).toList();
         naming.forEach(
@@ -312,13 +312,15 @@ record InventoryBuilder(RequestContext request) {
       Set<Long> ofMeetings =
           MeetingRecords.in(entries).values().stream()
               .flatMap(List::stream)
-              .map(JournalEntry::place)
+              .map(JournalEntry::sequence)
               .collect(Collectors.toSet());
       for (JournalEntry entry : entries) {
-        if (!ofMeetings.contains(entry.place())) {
+        if (!ofMeetings.contains(entry.sequence())) {
           targets.addAll(
               values(
-                  entry, RetentionStatus.personal(entry), field -> bodyLabel(entry.what(), field)));
+                  entry,
+                  RetentionStatus.personal(entry),
+                  field -> bodyLabel(entry.event(), field)));
         }
       }
     }
@@ -339,7 +341,7 @@ record InventoryBuilder(RequestContext request) {
     List<Inventory.Target> targets = new ArrayList<>();
     List<Erasure> file = new ArrayList<>();
     for (Erasure value : values) {
-      if (entry.what().attachedFile().isPresent()
+      if (entry.event().attachedFile().isPresent()
           && Set.of(AttachedFile.NAME, AttachedFile.HASH).contains(value.field())) {
         file.add(value);
       } else {
@@ -356,14 +358,14 @@ record InventoryBuilder(RequestContext request) {
       JournalEntry entry, List<Erasure> values, String label, boolean hidden) {
     String detail =
         "Entry "
-            + entry.place()
+            + entry.sequence()
             + ", recorded by "
             + name(entry.metadata().by().person())
             + ", "
             + LondonTime.format(entry.metadata().recorded());
     return new Inventory.Values(
         new StoredData.Item(
-            values.get(0).value(), Optional.of(entry.place()), label, detail, hidden),
+            values.get(0).value(), Optional.of(entry.sequence()), label, detail, hidden),
         entry.subject(),
         values);
   }
@@ -383,7 +385,7 @@ record InventoryBuilder(RequestContext request) {
 
   /** Tells one agency's return from another's. */
   private String agencyOf(JournalEntry entry) {
-    return entry.what() instanceof StepDone done
+    return entry.event() instanceof StepDone done
         ? done.agency()
             .map(agency -> " (" + FrameworkNames.agency(request.caller().framework(), agency) + ")")
             .orElse("")

@@ -15,10 +15,10 @@ public record StoredData(String title, List<Item> items) {
   /**
    * One answer, file or draft.
    *
-   * @param place its journal entry; empty for a draft
+   * @param sequence its journal entry; empty for a draft
    * @param detail who recorded it and when
    * @param hidden whether the caller cannot read it
    */
   public record Item(
-      String id, Optional<Long> place, String label, String detail, boolean hidden) {}
+      String id, Optional<Long> sequence, String label, String detail, boolean hidden) {}
 }

@@ -277,11 +277,11 @@ record RetentionQueries(RequestContext request, FileTexts fileTexts) {
     return new RetentionView.Hold(
         request.data().names().getOrDefault(entry.metadata().by().person().value(), "Unknown user"),
         entry
-            .what()
+            .event()
             .answers()
             .getOrDefault(RetentionEvent.REASON, new Value.NotKnown())
             .open()
-            .words());
+            .displayText());
   }
 
   private static int count(RetentionStatus retentionStatus, String field) {

@@ -134,7 +134,7 @@ public final class Bundle {
     if (redactor.isPresent()) {
       return "Left out: redact by hand";
     }
-    Optional<OpenedFile> opened = attachments.open(reader.who(), attachment.where(), file.id());
+    Optional<OpenedFile> opened = attachments.open(reader.user(), attachment.where(), file.id());
     if (opened.isEmpty()) {
       return "Not included: it is no longer available";
     }

@@ -22,7 +22,7 @@ import org.candour.application.work.search.SearchCandidates;
  * Runs the transactions of a subject access request, checking in each that the user is still in the
  * business unit.
  */
-record BusinessUnitReader(QueryRunner queries, TenantUser who) {
+record BusinessUnitReader(QueryRunner queries, TenantUser user) {
   /** Thrown when the user has no access, or no longer has, to something that was asked for. */
   static final class NoAccessException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -36,12 +36,12 @@ record BusinessUnitReader(QueryRunner queries, TenantUser who) {
   boolean isAllowed() {
     return queries
         .find(
-            who,
+            user,
             ReadKind.SUBJECT_ACCESS,
             request -> {
               Caller caller = request.caller();
               if (!caller.inBusinessUnit()) {
-                String partnership = Ids.ofPartnership(who.partnership());
+                String partnership = Ids.ofPartnership(user.partnership());
                 request.accessLog().logRefused(caller, ReadKind.SUBJECT_ACCESS, partnership);
               }
               return Optional.of(caller.inBusinessUnit());
@@ -52,7 +52,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser who) {
   <T> T read(Function<RequestContext, T> query) {
     return queries
         .find(
-            who,
+            user,
             ReadKind.SUBJECT_ACCESS,
             request ->
                 Optional.of(request)
@@ -63,7 +63,7 @@ record BusinessUnitReader(QueryRunner queries, TenantUser who) {
 
   List<HeldRecord> people() {
     return RecordLoader.ofPeople(
-        new AuditTrailService(queries).ofPartnership(who).orElseThrow(NoAccessException::new));
+        new AuditTrailService(queries).ofPartnership(user).orElseThrow(NoAccessException::new));
   }
 
   /**

@@ -61,7 +61,9 @@ public final class NameRedactor {
   /** The paper with every text redacted, including the title that becomes its metadata. */
   GeneratedPaper redact(GeneratedPaper paper) {
     return new GeneratedPaper(
-        redact(paper.title()), paper.marking(), paper.says().stream().map(this::redact).toList());
+        redact(paper.title()),
+        paper.marking(),
+        paper.passages().stream().map(this::redact).toList());
   }
 
   private Passage redact(Passage passage) {

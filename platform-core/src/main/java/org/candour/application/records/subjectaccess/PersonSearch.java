@@ -131,7 +131,7 @@ record PersonSearch(
         new Result(
             held.id(),
             held.title(),
-            held.subject().words(),
+            held.subject().displayText(),
             query.isSubject(held.subject()),
             excerpts.size(),
             excerpts.stream().limit(MAX_EXCERPTS).toList()));

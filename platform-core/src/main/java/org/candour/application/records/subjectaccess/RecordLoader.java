@@ -62,12 +62,12 @@ record RecordLoader(RequestContext request) {
   HeldRecord ofCase(CaseView view, List<MeetingContent> meetings) {
     List<RecordSection> sections = new ArrayList<>();
     List<String> names = new ArrayList<>();
-    CaseEntryFormatter formatter = view.words();
+    CaseEntryFormatter formatter = view.formatter();
     for (JournalEntry entry : view.history()) {
       List<Passage> answers = new ArrayList<>();
       for (Field field : formatter.fields(entry)) {
-        Value value = entry.what().answers().getOrDefault(field.id(), new Value.Nil());
-        if (entry.what().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
+        Value value = entry.event().answers().getOrDefault(field.id(), new Value.Nil());
+        if (entry.event().attachedFile().isEmpty() || !field.id().equals(AttachedFile.HASH)) {
           answers.add(passage(field, value));
         }
         names(field, value).forEach(names::add);
@@ -212,7 +212,7 @@ record RecordLoader(RequestContext request) {
     return new RecordSection(
         "Question from " + question.asker(),
         true,
-        "Received " + question.received().words() + ".",
+        "Received " + question.received().displayText() + ".",
         List.of(),
         content);
   }
@@ -253,9 +253,9 @@ record RecordLoader(RequestContext request) {
   /** Naming a family member in the title makes all their details part of an extract about them. */
   private static String familyMemberIn(JournalEntry entry, CaseView view) {
     String id =
-        entry.what() instanceof FamilyEvent event
+        entry.event() instanceof FamilyEvent event
             ? event.member()
-            : entry.what() instanceof ContactEvent contact ? contact.about().orElse("") : "";
+            : entry.event() instanceof ContactEvent contact ? contact.about().orElse("") : "";
     if (id.isEmpty()) {
       return "";
     }
@@ -278,13 +278,13 @@ record RecordLoader(RequestContext request) {
   /** The same for the subject of an audit, whom the agencies' answers need not name. */
   private static String auditSubjectIn(JournalEntry entry, CaseView view) {
     JournalEvent event =
-        entry.what() instanceof AuditEvent.AuditConcernUpdated update
+        entry.event() instanceof AuditEvent.AuditConcernUpdated update
             ? view.history().stream()
-                .filter(other -> other.place() == update.concern())
+                .filter(other -> other.sequence() == update.concern())
                 .findFirst()
                 .orElse(entry)
-                .what()
-            : entry.what();
+                .event()
+            : entry.event();
     String id =
         event instanceof AuditEvent.AuditFormSent form
             ? form.subject()
@@ -298,7 +298,7 @@ record RecordLoader(RequestContext request) {
         : view.history().stream()
             .flatMap(
                 other ->
-                    other.what() instanceof AuditEvent.AuditSubjectRecorded recorded
+                    other.event() instanceof AuditEvent.AuditSubjectRecorded recorded
                             && recorded.subject().equals(id)
                         ? Stream.of(" (" + AuditSubject.of(recorded).name() + ")")
                         : Stream.<String>empty())
@@ -308,8 +308,8 @@ record RecordLoader(RequestContext request) {
 
   /** The same for a candidate for reviewer, whose quote and notes need not repeat their name. */
   private static String candidateIn(JournalEntry entry) {
-    Value name = entry.what().answers().getOrDefault(CommissionEvent.NAME, new Value.Nil());
-    return entry.what() instanceof CommissionEvent.CandidateRecorded
+    Value name = entry.event().answers().getOrDefault(CommissionEvent.NAME, new Value.Nil());
+    return entry.event() instanceof CommissionEvent.CandidateRecorded
             && name.open() instanceof Value.Text text
         ? " (" + text.text() + ")"
         : "";
@@ -318,10 +318,10 @@ record RecordLoader(RequestContext request) {
   private static RecordSection section(
       FormattedEntry entry, String titleSuffix, List<Passage> answers) {
     List<Passage> content = new ArrayList<>();
-    entry.says().forEach(sentence -> content.add(new Passage.Words(sentence)));
+    entry.sentences().forEach(sentence -> content.add(new Passage.Words(sentence)));
     content.addAll(answers);
     return new RecordSection(
-        "Entry " + entry.entry().place() + ": " + entry.title() + titleSuffix,
+        "Entry " + entry.entry().sequence() + ": " + entry.title() + titleSuffix,
         true,
         entry.when() + ". Recorded by " + entry.by() + ".",
         entry.later().stream().<Passage>map(Passage.Words::new).toList(),
@@ -331,7 +331,7 @@ record RecordLoader(RequestContext request) {
   /** A chronology or a group is a table with every row; anything else is a single answer. */
   private static Passage passage(Field field, Value value) {
     if (!(value.open() instanceof Value.Rows table) || table.rows().isEmpty()) {
-      return new Passage.Answer(field.label(), field.words(value));
+      return new Passage.Answer(field.label(), field.displayText(value));
     }
     List<Field> columns = columns(field, table);
     return new Passage.Table(
@@ -355,7 +355,8 @@ record RecordLoader(RequestContext request) {
 
   private static List<String> cells(List<Field> columns, Map<String, Value> row) {
     return columns.stream()
-        .map(column -> Optional.ofNullable(row.get(column.id())).map(column::words).orElse(""))
+        .map(
+            column -> Optional.ofNullable(row.get(column.id())).map(column::displayText).orElse(""))
         .toList();
   }
 
@@ -391,7 +392,7 @@ record RecordLoader(RequestContext request) {
           List<Passage> notes =
               part.text().isEmpty() ? List.of() : List.of(new Passage.Answer("Notes", part.text()));
           sections.add(
-              new RecordSection(title + ": " + part.title(), false, "", part.says(), notes));
+              new RecordSection(title + ": " + part.title(), false, "", part.passages(), notes));
         }
       }
     }

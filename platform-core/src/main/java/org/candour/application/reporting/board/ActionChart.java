@@ -171,13 +171,15 @@ record ActionChart(Register register, Viewpoint viewpoint, ReportPeriod year) {
               : total.text() + " are open or completed");
     }
     Map.Entry<String, ActionGroups> first = byAgency.entrySet().iterator().next();
-    int most = first.getValue().overdue().size();
-    if (counting.isExact() && 2 * most > overdue && !first.getKey().equals(OTHERS)) {
+    int maximum = first.getValue().overdue().size();
+    if (counting.isExact() && 2 * maximum > overdue && !first.getKey().equals(OTHERS)) {
       return first.getKey()
           + " owns "
           + (overdue == 1
               ? "the only overdue action"
-              : (most == overdue ? "all " : most + " of the ") + overdue + " overdue actions");
+              : (maximum == overdue ? "all " : maximum + " of the ")
+                  + overdue
+                  + " overdue actions");
     }
     return overdue
         + " of "

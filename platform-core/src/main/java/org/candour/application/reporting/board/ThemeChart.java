@@ -84,11 +84,11 @@ record ThemeChart(ThemeIndex index, Viewpoint viewpoint, ReportPeriod year) {
     if (lines.isEmpty()) {
       return Chart.empty(TOPIC, "The number of reviews with each theme is withheld", own.note());
     }
-    long most = lines.get(0).total();
+    long maximum = lines.get(0).total();
     List<Line> top =
-        all.stream().skip(1).anyMatch(line -> line.couldExceed(most))
+        all.stream().skip(1).anyMatch(line -> line.couldExceed(maximum))
             ? List.of()
-            : all.stream().filter(line -> line.total() == most).toList();
+            : all.stream().filter(line -> line.total() == maximum).toList();
     List<String> columns = years.stream().map(ThemeChart::shortLabel).toList();
     return new Chart(
         TOPIC,

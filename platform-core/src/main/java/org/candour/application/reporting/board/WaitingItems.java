@@ -132,7 +132,7 @@ final class WaitingItems {
         .map(
             step -> {
               boolean signOff =
-                  step.asks().stream().anyMatch(ask -> ask.document().signsOff().isPresent());
+                  step.questions().stream().anyMatch(ask -> ask.document().signsOff().isPresent());
               int made = review.recommendations().size();
               String detail =
                   review

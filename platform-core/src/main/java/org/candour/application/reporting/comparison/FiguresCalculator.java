@@ -57,7 +57,7 @@ final class FiguresCalculator {
   PartnershipFigures calculate(boolean leavesOut) {
     List<ReviewSummary> decided = rows.stream().filter(row -> row.decision().isPresent()).toList();
     return new PartnershipFigures(
-        caller.who().partnership().value(),
+        caller.user().partnership().value(),
         caller.framework().name(),
         exact,
         leavesOut,

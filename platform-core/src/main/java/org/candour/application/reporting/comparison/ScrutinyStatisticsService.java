@@ -46,12 +46,12 @@ public class ScrutinyStatisticsService {
     List<ReviewComparison> rows = new ArrayList<>();
     for (Caller caller : appointedIn(person)) {
       scrutinyService
-          .cases(caller.who(), period)
+          .cases(caller.user(), period)
           .ifPresent(
               scrutinisedCases ->
                   rows.addAll(
                       ReviewComparison.of(
-                          caller.who().partnership().value(),
+                          caller.user().partnership().value(),
                           caller.framework().name(),
                           figures(scrutinisedCases, period))));
     }
@@ -63,11 +63,11 @@ public class ScrutinyStatisticsService {
     return appointedIn(person).stream()
         .flatMap(
             caller ->
-                reviews(caller.who(), period).stream()
+                reviews(caller.user(), period).stream()
                     .flatMap(
                         all ->
                             ReviewComparison.exact(
-                                caller.who().partnership().value(), caller.framework().name(), all)
+                                caller.user().partnership().value(), caller.framework().name(), all)
                                 .stream()))
         .toList();
   }

@@ -84,7 +84,7 @@ final class ActionProgressParser {
 
   private static Optional<Status> status(HistoryCells cells, boolean byColour) {
     ImportRow row = cells.row();
-    String words = row.line(STATUS);
+    String wording = row.line(STATUS);
     String colour =
         Stream.of(STATUS, DONE, DUE, NOTES, ACTION)
             .limit(row.has(STATUS) ? 1 : Long.MAX_VALUE)
@@ -92,8 +92,8 @@ final class ActionProgressParser {
             .filter(fill -> !fill.isEmpty())
             .findFirst()
             .orElse("");
-    boolean hasWords = !ImportColumn.normaliseValue(words).isEmpty();
-    String text = colour.isEmpty() || (hasWords && !byColour) ? symbolic(words) : colour;
+    boolean hasWords = !ImportColumn.normaliseValue(wording).isEmpty();
+    String text = colour.isEmpty() || (hasWords && !byColour) ? symbolic(wording) : colour;
     if (text.isEmpty()) {
       return Optional.empty();
     }
@@ -104,18 +104,18 @@ final class ActionProgressParser {
     if (status.isEmpty()) {
       cells.unmatched(STATUS, text);
     } else if (!status.equals(usual) && !status.get().label().equalsIgnoreCase(text)) {
-      cells.keep(STATUS, text.equals(colour) ? (words + " " + colour).strip() : words);
+      cells.keep(STATUS, text.equals(colour) ? (wording + " " + colour).strip() : wording);
     }
     return status;
   }
 
   /** Spells out a tick or a cross, because values are matched without punctuation or symbols. */
-  private static String symbolic(String words) {
-    return words.isEmpty() || !ImportColumn.normaliseValue(words).isEmpty()
-        ? words
-        : words
+  private static String symbolic(String text) {
+    return text.isEmpty() || !ImportColumn.normaliseValue(text).isEmpty()
+        ? text
+        : text
             + " "
-            + Objects.toString(Character.getName(words.codePointAt(0)), "symbol")
+            + Objects.toString(Character.getName(text.codePointAt(0)), "symbol")
                 .toLowerCase(Locale.UK);
   }
 

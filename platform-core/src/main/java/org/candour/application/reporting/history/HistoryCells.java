@@ -98,11 +98,11 @@ final class HistoryCells {
   }
 
   /** Returns a text, rejecting the row if it is too long. */
-  String limited(String column, String text, int most) {
-    if (text.codePointCount(0, text.length()) > most) {
+  String limited(String column, String text, int maximum) {
+    if (text.codePointCount(0, text.length()) > maximum) {
       row.reject(
           column,
-          String.format(Locale.UK, "This is longer than %,d characters. Shorten it.", most));
+          String.format(Locale.UK, "This is longer than %,d characters. Shorten it.", maximum));
     }
     return text;
   }
@@ -113,9 +113,9 @@ final class HistoryCells {
   }
 
   /** Keeps a cell's words for the notes. */
-  void keep(String column, String words) {
-    String line = context.column(column).label() + ": " + words;
-    if (!words.isEmpty() && !kept.contains(line)) {
+  void keep(String column, String text) {
+    String line = context.column(column).label() + ": " + text;
+    if (!text.isEmpty() && !kept.contains(line)) {
       kept.add(line);
     }
   }
@@ -186,7 +186,7 @@ final class HistoryCells {
   }
 
   private String findByShortName(String column, String text) {
-    String words = " " + ImportColumn.normaliseValue(text) + " ";
+    String wording = " " + ImportColumn.normaliseValue(text) + " ";
     List<ImportOption> found =
         context.column(column).values().stream()
             .filter(
@@ -194,7 +194,7 @@ final class HistoryCells {
                     (text.length() > 2 && initials(option.label()).equalsIgnoreCase(text))
                         || (text.length() > 3
                             && (" " + ImportColumn.normaliseValue(option.label()) + " ")
-                                .contains(words)))
+                                .contains(wording)))
             .toList();
     return found.size() == 1 ? found.get(0).id() : "";
   }

@@ -33,7 +33,9 @@ record HistoryImport(
     implements TableImport {
   /** Returns a number that rises with each change to the history, since each is journalled. */
   static long version(PartnershipData.Journal journal) {
-    return journal.entries().stream().filter(entry -> entry.what() instanceof HistoryEvent).count();
+    return journal.entries().stream()
+        .filter(entry -> entry.event() instanceof HistoryEvent)
+        .count();
   }
 
   @Override

@@ -34,11 +34,11 @@ record HistoryTarget(
 
   /** Returns a reference in a form that ignores case, spacing, punctuation and leading zeros. */
   static String key(String reference) {
-    String words = ImportColumn.normaliseValue(reference);
-    StringBuilder key = new StringBuilder(words.length());
+    String text = ImportColumn.normaliseValue(reference);
+    StringBuilder key = new StringBuilder(text.length());
     int last = ' ';
-    for (int i = 0; i < words.length(); i = words.offsetByCodePoints(i, 1)) {
-      int c = words.codePointAt(i);
+    for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
+      int c = text.codePointAt(i);
       if (isDigit(c) ? Character.isLetter(last) : isDigit(last) && Character.isLetter(c)) {
         key.append(' ');
         last = ' ';
@@ -46,8 +46,8 @@ record HistoryTarget(
       boolean leadingZero =
           c == '0'
               && !Character.isDigit(last)
-              && i + 1 < words.length()
-              && isDigit(words.charAt(i + 1));
+              && i + 1 < text.length()
+              && isDigit(text.charAt(i + 1));
       if (!leadingZero) {
         key.appendCodePoint(c);
         last = c;

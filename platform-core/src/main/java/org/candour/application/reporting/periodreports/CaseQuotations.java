@@ -157,7 +157,7 @@ final class CaseQuotations {
         row,
         plan(row)
             .flatMap(plan -> plan.recommendation(id))
-            .map(made -> made.text().words())
+            .map(made -> made.text().displayText())
             .or(() -> item(row, id)));
   }
 
@@ -174,7 +174,7 @@ final class CaseQuotations {
                             answer ->
                                 answer.response().label()
                                     + ". "
-                                    + made.reason().map(Value::words).orElse(""))));
+                                    + made.reason().map(Value::displayText).orElse(""))));
   }
 
   String action(ReviewSummary row, String id) {
@@ -182,7 +182,7 @@ final class CaseQuotations {
         row,
         plan(row)
             .flatMap(plan -> plan.action(id))
-            .map(action -> action.what().words())
+            .map(action -> action.description().displayText())
             .or(() -> item(row, id)));
   }
 

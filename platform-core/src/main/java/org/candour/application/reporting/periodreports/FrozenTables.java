@@ -114,7 +114,7 @@ final class FrozenTables {
 
   /** Returns the tables of an entry, or none if they have been erased. */
   static List<ReportTable> read(JournalEntry entry) {
-    return read(entry.what().answers());
+    return read(entry.event().answers());
   }
 
   private static List<ReportTable> read(Map<String, Value> answers) {
@@ -124,7 +124,7 @@ final class FrozenTables {
     }
     List<ReportTable> all = new ArrayList<>();
     for (Map<String, Value> parts : tables.rows()) {
-      UnaryOperator<String> part = key -> parts.getOrDefault(key, new Value.Text("")).words();
+      UnaryOperator<String> part = key -> parts.getOrDefault(key, new Value.Text("")).displayText();
       List<List<String>> lines =
           withQuotations(part.apply("content"), answers)
               .lines()

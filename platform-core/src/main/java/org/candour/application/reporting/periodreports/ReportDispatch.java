@@ -54,7 +54,9 @@ record ReportDispatch(List<Reason> refusal, Optional<Ready> ready) {
     if (!owner && !report.request().caller().inBusinessUnit()) {
       return refused(
           Reason.authority(
-              "Only " + step.get().owner().said() + " or the business unit can send this report."));
+              "Only "
+                  + step.get().owner().displayText()
+                  + " or the business unit can send this report."));
     }
     PeriodReportViewBuilder builder = new PeriodReportViewBuilder(report);
     DraftedTables drafted = builder.draft(Viewpoint.Purpose.RELEASE);

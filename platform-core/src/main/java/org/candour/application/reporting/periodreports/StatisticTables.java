@@ -265,7 +265,7 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             draft.line(
                 invoiced,
                 "Invoices, less credits",
-                shown ? new Value.Money(pence).words() : Count.WITHHELD.text())),
+                shown ? new Value.Money(pence).displayText() : Count.WITHHELD.text())),
         shown ? "" : "The amount is withheld, because it is for very few reviews.");
   }
 
@@ -294,10 +294,10 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
           .filter(known -> draft.period.contains(known.happened().day()))
           .ifPresent(
               known -> {
-                Value answer = Objects.requireNonNull(known.what().answers().get(question));
+                Value answer = Objects.requireNonNull(known.event().answers().get(question));
                 groups
                     .computeIfAbsent(
-                        field.map(asked -> asked.words(answer)).orElse(answer.words()),
+                        field.map(asked -> asked.displayText(answer)).orElse(answer.displayText()),
                         label -> new ArrayList<>())
                     .add(new CountedRow(review, known.happened().day()));
               });
@@ -323,10 +323,10 @@ record StatisticTables(DraftContext draft, PeriodReportTemplate.Section section,
             .entries();
     return new MatterAnswers(journal, Instant.MAX)
         .entries().stream()
-            .filter(known -> known.what().answers().containsKey(question))
+            .filter(known -> known.event().answers().containsKey(question))
             .filter(
                 known ->
-                    ReviewStepKey.from(known.what())
+                    ReviewStepKey.from(known.event())
                         .map(key -> key.review().equals(review.review()))
                         .orElse(true))
             .reduce((earlier, later) -> later);

@@ -19,10 +19,10 @@ import org.candour.engine.summary.CaseSummary;
 public record SummaryProjector(
     PartnershipId partnership, Store.Tx tx, PartnershipData data, Instant now) {
 
-  /** Rebuilds up to {@code most} summaries after this case id, and returns them by case id. */
-  public Map<String, CaseSummary> rebuild(String afterId, int most) {
+  /** Rebuilds up to {@code maximum} summaries after this case id, and returns them by case id. */
+  public Map<String, CaseSummary> rebuild(String afterId, int maximum) {
     SummaryRepository repository = tx.repository(SummaryRepository.class);
-    List<CaseRow> rows = repository.outdated(partnership, afterId, most);
+    List<CaseRow> rows = repository.outdated(partnership, afterId, maximum);
     List<StoredCase> cases = data.cases().inBatches(rows);
     Map<String, CaseSummary> rebuilt = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {

@@ -40,10 +40,10 @@ public record ActionExport(List<ActionView> actions, LocalDate today)
           actionView.came().stream().findFirst().orElse(""),
           actionView.recommendation().orElse(""),
           actionView.number(),
-          actionView.action().what().words(),
+          actionView.action().description().displayText(),
           actionView.whose(),
           actionView.action().by(),
-          actionView.action().state().words(),
+          actionView.action().state().displayText(),
           actionView.action().isOverdue(today) ? "Yes" : "No",
           actionView.latestReport(),
           actionView

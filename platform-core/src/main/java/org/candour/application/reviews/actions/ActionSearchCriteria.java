@@ -30,14 +30,14 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
     CLOSED("Closed"),
     ALL("All");
 
-    private final String words;
+    private final String text;
 
-    ProgressFilter(String words) {
-      this.words = words;
+    ProgressFilter(String text) {
+      this.text = text;
     }
 
     public String label() {
-      return words;
+      return text;
     }
 
     /** Returns the value used in URLs. */
@@ -95,11 +95,12 @@ public record ActionSearchCriteria(String agency, String type, ProgressFilter wh
     List<String> terms = SearchNormaliser.terms(wanted);
     return wanted.isEmpty()
         || Stream.of(
-                Stream.of(view.reference(), view.owner(), view.action().what().words()),
+                Stream.of(
+                    view.reference(), view.owner(), view.action().description().displayText()),
                 view.recommendation().stream(),
-                view.action().said().stream()
+                view.action().updates().stream()
                     .flatMap(update -> update.text().stream())
-                    .map(Value::words))
+                    .map(Value::displayText))
             .flatMap(Function.identity())
             .anyMatch(
                 field ->

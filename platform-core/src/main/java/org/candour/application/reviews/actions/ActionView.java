@@ -78,7 +78,7 @@ public record ActionView(
 
   /** Returns the owning agency, preceded by the responsible person if there is one. */
   public String whose() {
-    return action.person().map(who -> name(who) + ", ").orElse("") + owner;
+    return action.person().map(person -> name(person) + ", ").orElse("") + owner;
   }
 
   /**
@@ -88,20 +88,20 @@ public record ActionView(
   public String latestReport() {
     return (isDone() ? action.outcome() : action.progress())
         .flatMap(ActionStatus.Update::text)
-        .map(text -> text.words())
+        .map(text -> text.displayText())
         .orElse("");
   }
 
   /** Returns the measure of success, or an empty string. */
   public String measure() {
-    return action.impact().measure().map(Value::words).orElse("");
+    return action.impact().measure().map(Value::displayText).orElse("");
   }
 
   /** Returns the result of the latest impact check and its evidence, or an empty string. */
   public String checkResult() {
     return action
         .latestCheck()
-        .map(check -> check.result().label() + ". " + check.evidence().words())
+        .map(check -> check.result().label() + ". " + check.evidence().displayText())
         .orElse("");
   }
 

@@ -34,14 +34,17 @@ record ActionViewBuilder(RequestContext request) {
         seen.whole(),
         action,
         request.caller().framework().register().agencyName(action.agency()),
-        action.recommendation().flatMap(seen.plan()::recommendation).map(r -> r.text().words()),
+        action
+            .recommendation()
+            .flatMap(seen.plan()::recommendation)
+            .map(r -> r.text().displayText()),
         origin(seen, action),
         evidence(seen, action),
         action.state().isOpen()
             && (request.caller().inBusinessUnit()
                 || (!request.caller().scrutineer()
                     && request.caller().agencies().contains(action.agency()))),
-        Stream.concat(action.person().stream(), action.said().stream().map(Update::by))
+        Stream.concat(action.person().stream(), action.updates().stream().map(Update::by))
             .map(PersonId::value)
             .distinct()
             .filter(names::containsKey)
@@ -54,7 +57,7 @@ record ActionViewBuilder(RequestContext request) {
       ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
     return KnownEntry.upTo(Instant.MAX, seen.caseFile().journal()).stream()
         .filter(KnownEntry::isActive)
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(FileAttached.class::isInstance)
         .map(FileAttached.class::cast)
         .filter(

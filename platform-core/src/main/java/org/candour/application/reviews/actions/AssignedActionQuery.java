@@ -119,11 +119,11 @@ public final class AssignedActionQuery {
   }
 
   private static Summary summarise(ActionAccessPolicy.VisibleActions seen, ActionStatus action) {
-    String words = action.what().words();
+    String text = action.description().displayText();
     return new Summary(
-        words.codePointCount(0, words.length()) <= MAX_SUMMARY_LENGTH
-            ? words
-            : words.substring(0, words.offsetByCodePoints(0, MAX_SUMMARY_LENGTH)) + "…",
+        text.codePointCount(0, text.length()) <= MAX_SUMMARY_LENGTH
+            ? text
+            : text.substring(0, text.offsetByCodePoints(0, MAX_SUMMARY_LENGTH)) + "…",
         seen.whole() ? seen.row().about() : CaseSubject.unknown());
   }
 }

@@ -110,7 +110,8 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     HoldsReviewRole role =
         new HoldsReviewRole(review.step().appoints().orElseThrow(), Ids.next(context.now()));
     boolean stepDone = review.stepStatus().flatMap(StepStatus::met).isPresent();
-    long place = append(candidate.appointment(review.step(), stepDone, role.commission(), given));
+    long sequence =
+        append(candidate.appointment(review.step(), stepDone, role.commission(), given));
     ReviewerEnroller.Enrolled enrolled =
         new ReviewerEnroller(context)
             .enrol(candidate.name(), candidate.address(), role, command.handOver());
@@ -128,7 +129,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
           Reason.integrity("candidate", "This person is already appointed to this review."));
     }
     if (!InvitedPerson.isProvisional(enrolled.person())) {
-      email(List.of(enrolled.person()), place);
+      email(List.of(enrolled.person()), sequence);
     }
     return enrolled.link();
   }
@@ -140,7 +141,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
           Reason.authority("Only people who can read the whole review can write to its reviewer.")
               .withRemedy("Ask the business unit to send your request."));
     }
-    long place =
+    long sequence =
         append(
             List.of(
                 new CommissionEvent.ReviewerAsked(
@@ -151,11 +152,11 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     email(
         new RecipientResolver(opened.caseFile(), opened.assessment(), whole)
             .people(new Owner.HolderOf(review.step().appoints().orElseThrow(), review.role())),
-        place);
+        sequence);
   }
 
   private void reply(CommissionCommand.ReplyAsReviewer command, CommissionView.OfReview review) {
-    long place =
+    long sequence =
         append(
             List.of(
                 new CommissionEvent.ReviewerReplied(
@@ -164,11 +165,11 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
                     text(CommissionEvent.MESSAGE, Optional.of(command.text())))));
     email(
         List.of(review.commission().request(command.request()).orElseThrow().asked().author()),
-        place);
+        sequence);
   }
 
-  private void email(Collection<PersonId> people, long place) {
-    ReviewerNotifier.enqueue(context, opened.row().id(), people, place);
+  private void email(Collection<PersonId> people, long sequence) {
+    ReviewerNotifier.enqueue(context, opened.row().id(), people, sequence);
   }
 
   /**
@@ -188,7 +189,7 @@ record CommissionCommandHandler(CommandContext context, RequestContext.OpenedCas
     if (!breaches.isEmpty()) {
       throw new RollbackException(new Outcome.Refused<>(breaches));
     }
-    return added.get(0).place();
+    return added.get(0).sequence();
   }
 
   private Reason reason(EntryFlag breach) {

@@ -99,7 +99,7 @@ public record CommissionView(
             || view.history().stream()
                 .anyMatch(
                     entry ->
-                        entry.what() instanceof CommissionEvent event
+                        entry.event() instanceof CommissionEvent event
                             && event.review().equals(review.review())));
   }
 }

@@ -34,7 +34,7 @@ record ContactLetterBuilder(ContactsView view, Contact to, Letterhead letterhead
         "If you have any questions, please contact "
             + view.lead()
                 .filter(
-                    lead -> !to.isPractitioner() && !lead.equals(caseView.caller().who().person()))
+                    lead -> !to.isPractitioner() && !lead.equals(caseView.caller().user().person()))
                 .map(view::name)
                 .orElse("me")
             + (letterhead.contact().isEmpty() ? "." : " using the details above."));

@@ -91,12 +91,12 @@ public record ContactsView(
         .filter(KnownEntry::isActive)
         .filter(
             known ->
-                known.what() instanceof ContactEvent.ContactMade
-                    || known.what() instanceof ContactEvent.ContactNoted)
-        .filter(known -> ((ContactEvent) known.what()).about().equals(Optional.of(person.id())))
+                known.event() instanceof ContactEvent.ContactMade
+                    || known.event() instanceof ContactEvent.ContactNoted)
+        .filter(known -> ((ContactEvent) known.event()).about().equals(Optional.of(person.id())))
         .sorted(
             Comparator.comparing((KnownEntry known) -> known.happened().start())
-                .thenComparing(KnownEntry::place)
+                .thenComparing(KnownEntry::sequence)
                 .reversed())
         .toList();
   }

@@ -45,7 +45,7 @@ public record DocumentService(
         .flatMap(
             latest ->
                 attachments.missingFrom(
-                    all.caseView().caller().who().partnership(),
+                    all.caseView().caller().user().partnership(),
                     latest.version().file().id(),
                     headings));
   }

@@ -50,12 +50,12 @@ public record DocumentTemplate(
             type,
             Paper.REFERRAL,
             "Referral form",
-            Stream.concat(facts, labels(type.referral().asks()))));
+            Stream.concat(facts, labels(type.referral().questions()))));
     type.steps().stream()
         .filter(
             step ->
                 type.asksForReturn(step)
-                    && step.asks().stream().noneMatch(PathwayQuestion::isDocument))
+                    && step.questions().stream().noneMatch(PathwayQuestion::isDocument))
         .forEach(
             step ->
                 all.add(
@@ -63,7 +63,7 @@ public record DocumentTemplate(
                         type,
                         "return-" + step.id(),
                         "Return form: " + step.name(),
-                        labels(step.asks()))));
+                        labels(step.questions()))));
     type.report()
         .ifPresent(
             report ->

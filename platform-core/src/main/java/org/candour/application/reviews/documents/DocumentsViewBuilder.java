@@ -44,16 +44,16 @@ final class DocumentsViewBuilder {
     this.view = new CaseViewBuilder(request).ofCase(opened, Optional.empty());
     Set<Long> visible =
         view.history().stream()
-            .map(JournalEntry::place)
-            .filter(place -> !view.partly().contains(place))
+            .map(JournalEntry::sequence)
+            .filter(sequence -> !view.partly().contains(sequence))
             .collect(Collectors.toSet());
     this.readable =
         KnownEntry.upTo(Instant.MAX, opened.journal().entries()).stream()
-            .filter(known -> visible.contains(known.place()))
+            .filter(known -> visible.contains(known.sequence()))
             .toList();
     for (FileView file : AttachmentService.files(request, opened.row().id(), view.history())) {
-      files.put(file.place(), file.state());
-      file.earlier().forEach(earlier -> files.put(earlier.place(), earlier.state()));
+      files.put(file.sequence(), file.state());
+      file.earlier().forEach(earlier -> files.put(earlier.sequence(), earlier.state()));
     }
   }
 
@@ -135,7 +135,7 @@ final class DocumentsViewBuilder {
         status(version, whole),
         version.isErased()
             ? FileView.State.ERASED
-            : files.getOrDefault(version.place(), FileView.State.OPENS),
+            : files.getOrDefault(version.sequence(), FileView.State.OPENS),
         name(version.attached().by().person()),
         readable.stream()
             .filter(
@@ -148,17 +148,17 @@ final class DocumentsViewBuilder {
 
   private Optional<DocumentView.Decision> decision(
       KnownEntry known, ReviewStatus review, ReviewDocument document) {
-    return ReviewStepKey.from(known.what())
+    return ReviewStepKey.from(known.event())
         .filter(
             key -> key.review().equals(review.review()) && !key.step().equals(document.step().id()))
         .flatMap(
             key ->
-                ReviewJournalIndex.outcomeOf(known.what())
+                ReviewJournalIndex.outcomeOf(known.event())
                     .map(
                         outcome ->
                             new DocumentView.Decision(
-                                view.words().step(key.review(), key.step()),
-                                view.words().choice(key.review(), key.step(), outcome),
+                                view.formatter().step(key.review(), key.step()),
+                                view.formatter().choice(key.review(), key.step(), outcome),
                                 known.happened().day())));
   }
 

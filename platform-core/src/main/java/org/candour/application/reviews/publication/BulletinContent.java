@@ -30,7 +30,8 @@ public final class BulletinContent {
             ? Map.of()
             : AttachmentService.files(request, caseId, journal).stream()
                 .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
-                .collect(Collectors.toMap(FileView::place, file -> file, (first, second) -> first));
+                .collect(
+                    Collectors.toMap(FileView::sequence, file -> file, (first, second) -> first));
     return new ReleaseRow(
         bulletin.id(),
         caseId,
@@ -45,7 +46,7 @@ public final class BulletinContent {
         bulletin.edition().entry().metadata().recorded(),
         false,
         content.event().files().stream()
-            .flatMap(place -> Stream.ofNullable(files.get(place)))
+            .flatMap(sequence -> Stream.ofNullable(files.get(sequence)))
             .filter(file -> file.state() == FileView.State.OPENS)
             .map(BulletinContent::file)
             .toList(),

@@ -19,7 +19,7 @@ public record MeetingPublication(
     boolean outdated,
     List<PersonId> checkers) {
   public Optional<BusinessEvent.MeetingSubmitted> submitted() {
-    return submission.map(entry -> (BusinessEvent.MeetingSubmitted) entry.what());
+    return submission.map(entry -> (BusinessEvent.MeetingSubmitted) entry.event());
   }
 
   public boolean awaits(PersonId person) {

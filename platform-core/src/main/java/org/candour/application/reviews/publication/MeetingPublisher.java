@@ -59,8 +59,8 @@ public record MeetingPublisher(
     for (DisclosureRepository.Task task : repository.tasks(request.partnership())) {
       if (task.person().equals(request.person().value())) {
         List<JournalEntry> journal = journal(request, task.body());
-        JournalEntry sent = journal.get((int) task.place() - 1);
-        String meeting = ((BusinessEvent.MeetingSubmitted) sent.what()).meeting();
+        JournalEntry sent = journal.get((int) task.sequence() - 1);
+        String meeting = ((BusinessEvent.MeetingSubmitted) sent.event()).meeting();
         if (submission(request, task.body(), meeting).equals(Optional.of(sent))) {
           waiting.add(
               new Waiting(
@@ -127,9 +127,9 @@ public record MeetingPublisher(
         .add(
             context.partnership(),
             new DisclosureRepository.Task(
-                Ids.ofBody(body), entry.place(), "", body, checker.value()));
+                Ids.ofBody(body), entry.sequence(), "", body, checker.value()));
     new PublicMeetingNotifier(MailEnqueuer.of(context.request()))
-        .enqueue(checker, body, meeting, entry.place());
+        .enqueue(checker, body, meeting, entry.sequence());
   }
 
   /** The engine decides first who may publish, so that only they learn the search's result. */
@@ -206,7 +206,7 @@ public record MeetingPublisher(
             .filter(
                 sent ->
                     !meetings(request)
-                        .preview(body, meeting, sent.place())
+                        .preview(body, meeting, sent.sequence())
                         .equals(meetings(request).preview(body, meeting)))
             .isPresent(),
         authority

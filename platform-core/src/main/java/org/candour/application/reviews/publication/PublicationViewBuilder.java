@@ -56,7 +56,7 @@ final class PublicationViewBuilder {
     this.files =
         AttachmentService.files(request, opened.row().id(), view.history()).stream()
             .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
-            .collect(Collectors.toMap(FileView::place, file -> file, (first, second) -> first));
+            .collect(Collectors.toMap(FileView::sequence, file -> file, (first, second) -> first));
   }
 
   /** Empty if the caller has nothing to see. */
@@ -154,7 +154,7 @@ final class PublicationViewBuilder {
         .distinct()
         .flatMap(
             found ->
-                Stream.ofNullable(files.get(found.place()))
+                Stream.ofNullable(files.get(found.sequence()))
                     .map(file -> new ReleaseView.OfferedFile(file, found.label(), found.version())))
         .toList();
   }
@@ -163,7 +163,7 @@ final class PublicationViewBuilder {
       ReleaseStatus status, List<ReleaseView.OfferedFile> offered) {
     return status.draft().stream()
         .flatMap(draft -> draft.event().files().stream())
-        .flatMap(place -> offered.stream().filter(file -> file.file().place() == place))
+        .flatMap(sequence -> offered.stream().filter(file -> file.file().sequence() == sequence))
         .toList();
   }
 
@@ -239,8 +239,8 @@ final class PublicationViewBuilder {
     VisibleCase visible = Engine.visibleTo(opened.caseFile(), opened.assessment(), person);
     return !visible.toDeclare().isEmpty()
         || visible.journal().stream()
-            .map(JournalEntry::place)
-            .filter(place -> !visible.partly().contains(place))
+            .map(JournalEntry::sequence)
+            .filter(sequence -> !visible.partly().contains(sequence))
             .toList()
             .containsAll(draft.event().files());
   }

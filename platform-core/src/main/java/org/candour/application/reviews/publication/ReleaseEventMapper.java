@@ -67,7 +67,7 @@ record ReleaseEventMapper(PublicationView view, ReleaseView release, CommandCont
     refuse(
         release.offered().stream()
             .map(ReleaseView.OfferedFile::file)
-            .filter(file -> command.files().contains(file.place()))
+            .filter(file -> command.files().contains(file.sequence()))
             .flatMap(file -> PublicationViewBuilder.unopenable(file).stream())
             .distinct()
             .toList());

@@ -77,13 +77,13 @@ public record ReleaseView(
 
   /** Returns the step's questions that the user answers when publishing. */
   public List<PathwayQuestion> questions(Facts facts) {
-    return asks(facts).filter(question -> recordedAnswer(question).isEmpty()).toList();
+    return askedQuestions(facts).filter(question -> recordedAnswer(question).isEmpty()).toList();
   }
 
   /** Returns the answers to the step's questions that the release itself gives. */
   Map<String, Value> recordedAnswers(Facts facts) {
     Map<String, Value> answers = new HashMap<>();
-    asks(facts)
+    askedQuestions(facts)
         .forEach(
             question ->
                 recordedAnswer(question)
@@ -91,9 +91,9 @@ public record ReleaseView(
     return answers;
   }
 
-  private Stream<PathwayQuestion> asks(Facts facts) {
+  private Stream<PathwayQuestion> askedQuestions(Facts facts) {
     String answer = status.draft().flatMap(draft -> draft.event().answer()).orElse("");
-    return step.step().asks().stream()
+    return step.step().questions().stream()
         .filter(
             question -> step.state() != StepStatus.State.MET && question.applies(answer, facts));
   }

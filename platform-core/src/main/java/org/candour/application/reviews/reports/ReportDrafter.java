@@ -124,7 +124,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
             .map(
                 action ->
                     List.of(
-                        action.what().words(),
+                        action.description().displayText(),
                         action.person().map(person -> record.personName(person) + ", ").orElse("")
                             + record.agencyName(action.agency()),
                         LondonTime.format(action.by())))
@@ -156,7 +156,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
     for (StepStatus step : decided()) {
       record
           .completion(step)
-          .filter(entry -> entry.what().basedOnSitting().isPresent())
+          .filter(entry -> entry.event().basedOnSitting().isPresent())
           .ifPresent(
               entry ->
                   rows.add(
@@ -170,7 +170,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("Name", subject.name().orElse(NOT_RECORDED)));
     subject.otherNames().ifPresent(names -> rows.add(List.of("Also known as", names)));
-    rows.add(List.of("Date of birth", subject.born().map(Value::words).orElse(NOT_RECORDED)));
+    rows.add(List.of("Date of birth", subject.born().map(Value::displayText).orElse(NOT_RECORDED)));
     rows.add(
         List.of(
             "Sex",
@@ -197,7 +197,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
                         family.relationshipOf(member),
                         member
                             .born()
-                            .map(born -> (member.isUnborn() ? "Due " : "") + born.words())
+                            .map(born -> (member.isUnborn() ? "Due " : "") + born.displayText())
                             .orElse("Not known"),
                         member.inHousehold()
                             ? "Yes"
@@ -250,7 +250,7 @@ record ReportDrafter(ReviewRecord record, ReportTemplate template, String partne
   }
 
   private List<List<String>> decisionMakers(StepStatus step, KnownEntry entry) {
-    Optional<Sitting> meeting = entry.what().basedOnSitting();
+    Optional<Sitting> meeting = entry.event().basedOnSitting();
     if (meeting.isPresent()) {
       Predicate<Attendee> chairs =
           attendee -> meeting.get().chair().equals(Optional.of(attendee.person()));

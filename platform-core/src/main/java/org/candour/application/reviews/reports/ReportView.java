@@ -92,7 +92,7 @@ public record ReportView(
   }
 
   public PersonId reader() {
-    return caseView.caller().who().person();
+    return caseView.caller().user().person();
   }
 
   public String nameOf(PersonId person) {
@@ -101,7 +101,7 @@ public record ReportView(
 
   /** Returns the sequence number that identifies the submitted version. */
   public Optional<Long> submission() {
-    return status.fixedVersion().map(JournalEntry::place);
+    return status.fixedVersion().map(JournalEntry::sequence);
   }
 
   public Optional<Act> signOff() {
@@ -122,8 +122,8 @@ public record ReportView(
   public Optional<String> requestedChanges() {
     return status
         .response()
-        .map(entry -> entry.what().answers().get(ReportEvent.ReportReturned.REASON))
+        .map(entry -> entry.event().answers().get(ReportEvent.ReportReturned.REASON))
         .filter(reason -> returned().isPresent())
-        .map(Value::words);
+        .map(Value::displayText);
   }
 }

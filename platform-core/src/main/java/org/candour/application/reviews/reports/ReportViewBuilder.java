@@ -59,7 +59,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
     Instant at = submission.metadata().recorded();
     List<JournalEntry> earlier =
         opened.journal().entries().stream()
-            .filter(entry -> entry.place() <= submission.place())
+            .filter(entry -> entry.sequence() <= submission.sequence())
             .toList();
     Assessment then = Engine.assess(request.data().asCaseFile(opened.row().id(), earlier), at, at);
     CaseView view =
@@ -75,7 +75,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
                     .map(
                         template ->
                             sections(
-                                new ReviewRecord(view, review, submission.place()),
+                                new ReviewRecord(view, review, submission.sequence()),
                                 template,
                                 status)));
   }
@@ -104,7 +104,8 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
       Optional<JournalEntry> edit =
           Optional.ofNullable(status.edits().get(section.id()))
               .filter(
-                  entry -> entry.what().answers().containsKey(ReportEvent.ReportSectionSaved.TEXT));
+                  entry ->
+                      entry.event().answers().containsKey(ReportEvent.ReportSectionSaved.TEXT));
       String draft = drafter.text(section);
       sections.add(
           new ReportSection(
@@ -123,7 +124,7 @@ record ReportViewBuilder(RequestContext request, RequestContext.OpenedCase opene
 
   private static String savedText(JournalEntry entry) {
     Value text =
-        entry.what().answers().getOrDefault(ReportEvent.ReportSectionSaved.TEXT, new Value.Nil());
+        entry.event().answers().getOrDefault(ReportEvent.ReportSectionSaved.TEXT, new Value.Nil());
     if (text.open() instanceof Value.Erased) {
       return Redactor.MARKER;
     }

@@ -43,8 +43,8 @@ public final class ReviewRecord {
     /** Returns the answer as text, with a line for each member of a group. */
     public String text() {
       return field.kind() == FieldKind.GROUP && value.open() instanceof Value.Rows group
-          ? group.rows().stream().map(field::words).collect(Collectors.joining("\n"))
-          : field.words(value).replace("\r\n", "\n").strip();
+          ? group.rows().stream().map(field::displayText).collect(Collectors.joining("\n"))
+          : field.displayText(value).replace("\r\n", "\n").strip();
     }
 
     public boolean isNarrative() {
@@ -61,7 +61,7 @@ public final class ReviewRecord {
     this.view = view;
     this.review = review;
     List<JournalEntry> journal =
-        view.history().stream().filter(entry -> entry.place() <= lastEntry).toList();
+        view.history().stream().filter(entry -> entry.sequence() <= lastEntry).toList();
     this.family =
         Family.of(journal, Instant.MAX).withFacts(view.assessment().facts(), view.framework());
     this.entries =
@@ -105,7 +105,7 @@ public final class ReviewRecord {
 
   /** Returns the answers to a step's own questions, which leaves out any reason for a departure. */
   public List<Answer> answers(StepStatus step) {
-    List<PathwayQuestion> questions = step.step().asks();
+    List<PathwayQuestion> questions = step.step().questions();
     if (step.step().owner() instanceof Owner.ByAgency) {
       return step.byAgency().keySet().stream()
           .sorted(Comparator.comparing(this::agencyName))
@@ -116,14 +116,15 @@ public final class ReviewRecord {
           .toList();
     }
     return completion(step).stream()
-        .flatMap(entry -> answers(questions, entry.what(), step.step().name(), false))
+        .flatMap(entry -> answers(questions, entry.event(), step.step().name(), false))
         .toList();
   }
 
   private Stream<Answer> referralAnswers() {
     return events(ReviewEvent.ReviewOpened.class)
         .filter(opened -> opened.review().equals(review.review()))
-        .flatMap(opened -> answers(review.type().referral().asks(), opened, "Referral", false));
+        .flatMap(
+            opened -> answers(review.type().referral().questions(), opened, "Referral", false));
   }
 
   private static Stream<Answer> answers(
@@ -156,21 +157,22 @@ public final class ReviewRecord {
 
   /** Returns the entry that completed a step. */
   Optional<KnownEntry> completion(StepStatus step) {
-    return step.place()
-        .flatMap(place -> entries.stream().filter(entry -> entry.place() == place).findFirst());
+    return step.sequence()
+        .flatMap(
+            sequence -> entries.stream().filter(entry -> entry.sequence() == sequence).findFirst());
   }
 
   /** Returns the meetings that considered a step, including any that could not agree. */
   Stream<Sitting> meetings(StepStatus step) {
     ReviewStepKey key = new ReviewStepKey(review.review(), step.step().id());
     return entries.stream()
-        .map(KnownEntry::what)
+        .map(KnownEntry::event)
         .filter(event -> ReviewStepKey.from(event).equals(Optional.of(key)))
         .flatMap(event -> event.basedOnSitting().stream());
   }
 
   private <E extends JournalEvent> Stream<E> events(Class<E> kind) {
-    return entries.stream().map(KnownEntry::what).filter(kind::isInstance).map(kind::cast);
+    return entries.stream().map(KnownEntry::event).filter(kind::isInstance).map(kind::cast);
   }
 
   String agencyName(String agency) {

@@ -109,13 +109,13 @@ record HomeQuery(
         .allMatch(appointment -> appointment.from().isAfter(since));
   }
 
-  HomeView.Tasks tasks(int most) {
-    ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, actions, most);
+  HomeView.Tasks tasks(int maximum) {
+    ListRows.Page<ListRows.WorkRow> dated = lists.firstTasks(to, actions, maximum);
     List<ListRows.OpenTask> undated =
         new OpenTaskQuery(request, to).undated(true, ListService.MAX_UNDATED);
     return new HomeView.Tasks(
         dated.rows(),
-        undated.stream().limit(most).toList(),
+        undated.stream().limit(maximum).toList(),
         dated.total() + undated.size(),
         dated.more() || undated.size() == ListService.MAX_UNDATED);
   }
@@ -150,12 +150,12 @@ record HomeQuery(
   /** Where declarations are required, a review counts only once the caller has made them. */
   private Optional<HomeView.Timeliness> timeliness() {
     boolean checked = requiresDeclarations(request);
-    int most = checked ? MAX_CHECKED : ListRows.COUNT_CAP;
+    int maximum = checked ? MAX_CHECKED : ListRows.COUNT_CAP;
     List<ReviewItem> items =
         request
             .tx()
             .repository(ProgressRepository.class)
-            .concludedSince(request.partnership(), to, today().withDayOfYear(1), most);
+            .concludedSince(request.partnership(), to, today().withDayOfYear(1), maximum);
     List<ReviewTimeliness> results =
         (checked
                 ? new VisibleProgress(request, to)
@@ -166,6 +166,6 @@ record HomeQuery(
     int onTime = (int) results.stream().filter(ReviewTimeliness::onTime).count();
     return results.isEmpty()
         ? Optional.empty()
-        : Optional.of(new HomeView.Timeliness(onTime, results.size(), items.size() == most));
+        : Optional.of(new HomeView.Timeliness(onTime, results.size(), items.size() == maximum));
   }
 }

@@ -53,15 +53,15 @@ record LiveReviewQuery(WorkListQueries lists, AccessScope to) {
     PartnershipId partnership = request().partnership();
     Instant now = request().now();
     ProgressRepository progress = request().tx().repository(ProgressRepository.class);
-    int most = to.everyCase() ? ROWS : CHECKED_ROWS;
-    List<ReviewItem> found = progress.mostUrgent(partnership, to, LIVE, most);
+    int maximum = to.everyCase() ? ROWS : CHECKED_ROWS;
+    List<ReviewItem> found = progress.mostUrgent(partnership, to, LIVE, maximum);
     List<ReviewItem> urgent = new ArrayList<>();
     long total = 0;
     for (Phase phase : LIVE) {
       List<ReviewItem> items = found.stream().filter(item -> item.row().phase() == phase).toList();
       urgent.addAll(items);
       total +=
-          items.size() < most
+          items.size() < maximum
               ? items.size()
               : progress.count(partnership, to, phase, ListRows.COUNT_CAP + 1L);
     }

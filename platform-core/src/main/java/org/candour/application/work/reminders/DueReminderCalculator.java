@@ -53,7 +53,7 @@ record DueReminderCalculator(MailEnqueuer context) {
     return Stream.concat(Stream.of(defaultSchedule()), stepSchedules(step -> true)).toList();
   }
 
-  private int most(ToIntFunction<ReminderSchedule> days) {
+  private int maximum(ToIntFunction<ReminderSchedule> days) {
     return all().stream().mapToInt(days).max().orElse(0);
   }
 
@@ -63,13 +63,13 @@ record DueReminderCalculator(MailEnqueuer context) {
 
   /** Returns the first day that is too far ahead for any reminder. */
   LocalDate windowEnd() {
-    return context.data().calendar().after(today(), most(ReminderSchedule::longestBefore) + 1);
+    return context.data().calendar().after(today(), maximum(ReminderSchedule::longestBefore) + 1);
   }
 
   /** Returns the earliest deadline that can still get a reminder. */
   LocalDate windowStart() {
     LocalDate day = today();
-    for (int left = most(ReminderSchedule::longestAfter); left > 0; left--) {
+    for (int left = maximum(ReminderSchedule::longestAfter); left > 0; left--) {
       do {
         day = day.minusDays(1);
       } while (!context.data().calendar().isWorkingDay(day));

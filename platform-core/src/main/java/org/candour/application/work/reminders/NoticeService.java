@@ -166,8 +166,8 @@ public record NoticeService(QueryRunner queries) {
                   .journal()
                   .entries()
                   .stream()
-                  .filter(entry -> Long.toString(entry.place()).equals(outboxRow.occurrence()))
-                  .filter(entry -> entry.what() instanceof NoticeSent)
+                  .filter(entry -> Long.toString(entry.sequence()).equals(outboxRow.occurrence()))
+                  .filter(entry -> entry.event() instanceof NoticeSent)
                   .map(
                       (JournalEntry entry) ->
                           new TenantUser(partnership, entry.metadata().by().person()))
@@ -183,7 +183,7 @@ public record NoticeService(QueryRunner queries) {
     ReviewStepKey step = NoticeQueries.step(outboxRow);
     RequestContext request =
         new RequestContext(caller, context.data(), context.tx(), context.now());
-    Optional<CaseRow> row = context.tx().cases().byId(context.p(), outboxRow.subject());
+    Optional<CaseRow> row = context.tx().cases().byId(context.partnership(), outboxRow.subject());
     rows.stream()
         .filter(otherOutboxRow -> otherOutboxRow.state() == State.SENT)
         .flatMap(otherOutboxRow -> otherOutboxRow.endedAt().stream())
@@ -216,7 +216,7 @@ public record NoticeService(QueryRunner queries) {
           .tx()
           .repository(OutboxRepository.class)
           .end(
-              context.p(),
+              context.partnership(),
               List.of(row.id()),
               row.state(),
               NoticeQueries.SETTLED,

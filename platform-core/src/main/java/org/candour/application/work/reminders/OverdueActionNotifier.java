@@ -83,7 +83,8 @@ record OverdueActionNotifier(MailEnqueuer context, DueReminderCalculator schedul
       Collection<Owner> recipients, LoadedCase loaded, ReviewStatus review) {
     return recipients.stream()
         .flatMap(
-            who -> Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who).stream())
+            owner ->
+                Engine.recipients(loaded.caseFile(), loaded.assessment(), review, owner).stream())
         .collect(Collectors.toSet());
   }
 

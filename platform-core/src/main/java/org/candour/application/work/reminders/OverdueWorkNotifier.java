@@ -35,8 +35,9 @@ record OverdueWorkNotifier(MailEnqueuer context, DueReminderCalculator schedules
     context.enqueue(
         turn.tells().stream()
             .flatMap(
-                who ->
-                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, who).stream())
+                owner ->
+                    Engine.recipients(loaded.caseFile(), loaded.assessment(), review, owner)
+                        .stream())
             .filter(
                 person ->
                     !turn.ofThatAgency()

@@ -146,7 +146,7 @@ public record ReminderService(QueryRunner queries) {
         context
             .tx()
             .repository(OutboxRepository.class)
-            .since(context.p(), context.now().minus(QUIET_PERIOD))
+            .since(context.partnership(), context.now().minus(QUIET_PERIOD))
             .stream()
             .filter(row -> row.person().equals(request.person()))
             .map(row -> row.subject() + "/" + row.about())

@@ -95,7 +95,7 @@ public record MeetingContent(
     return files.stream()
         .flatMap(file -> Stream.concat(Stream.of(file), file.earlier().stream()))
         .filter(file -> file.state() != FileView.State.ERASED)
-        .sorted(Comparator.comparing(FileView::place))
+        .sorted(Comparator.comparing(FileView::sequence))
         .toList();
   }
 

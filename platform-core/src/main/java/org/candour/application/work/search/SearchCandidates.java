@@ -130,12 +130,12 @@ public record SearchCandidates(RequestContext request) {
         .filter(entry -> SearchableText.matches(entry, matcher) || inFiles.isAttachedBy(entry))
         .flatMap(
             entry ->
-                entry.what() instanceof ItemRaised raised
+                entry.event() instanceof ItemRaised raised
                     ? new BusinessAgenda(body, journal, request.data().history())
                         .all().stream()
                             .filter(item -> item.id().equals(raised.item()))
                             .flatMap(item -> item.meeting().stream())
-                    : meetingOf(entry.what()).stream());
+                    : meetingOf(entry.event()).stream());
   }
 
   private static Optional<String> meetingOf(JournalEvent event) {

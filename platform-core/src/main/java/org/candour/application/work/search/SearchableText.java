@@ -15,7 +15,7 @@ public final class SearchableText {
 
   /** Whether any answer of the entry matches. */
   public static boolean matches(JournalEntry entry, Predicate<String> matcher) {
-    return entry.what().answers().values().stream().flatMap(SearchableText::of).anyMatch(matcher);
+    return entry.event().answers().values().stream().flatMap(SearchableText::of).anyMatch(matcher);
   }
 
   /**
@@ -42,7 +42,7 @@ public final class SearchableText {
                       .collect(Collectors.joining("; ")));
     }
     return content instanceof Value.Text || content instanceof Value.Moment
-        ? Stream.of(content.words())
+        ? Stream.of(content.displayText())
         : Stream.empty();
   }
 }

@@ -19,7 +19,7 @@ import org.candour.domain.time.LondonTime;
  * @param text the prefix of the case references; empty matches all
  * @param found the references of the cases to export; empty means all
  */
-record CaseListExport(QueryRunner queries, TenantUser who, String text, List<String> found)
+record CaseListExport(QueryRunner queries, TenantUser user, String text, List<String> found)
     implements SpreadsheetWriter.Content {
   /** The number of rows read per transaction. */
   static final int BATCH_SIZE = 1_000;
@@ -59,7 +59,7 @@ record CaseListExport(QueryRunner queries, TenantUser who, String text, List<Str
 
   private WorkListQueries.CaseBatch older(String start, String id) throws IOException {
     return queries
-        .read(who, request -> new WorkListQueries(request).older(start, id, BATCH_SIZE))
+        .read(user, request -> new WorkListQueries(request).older(start, id, BATCH_SIZE))
         .orElseThrow(CaseListExport::accessLost);
   }
 

@@ -46,7 +46,7 @@ import org.candour.engine.family.FamilyMember;
  * reveal anything hidden. Views are built in batches, one transaction each, which bounds memory.
  * The same transaction writes each match to the case's access log.
  */
-record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser who) {
+record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser user) {
   /** How many views are built in one transaction. */
   private static final int VIEW_BATCH = 50;
 
@@ -118,7 +118,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     }
     Set<String> candidates =
         queries
-            .read(who, request -> new RelativeSearch(request).candidates(clues))
+            .read(user, request -> new RelativeSearch(request).candidates(clues))
             .orElse(Set.of());
     Set<String> asSubject =
         cases.stream()
@@ -196,7 +196,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     AttachmentSearch.Matches inFiles =
         significant.isEmpty()
             ? AttachmentSearch.Matches.NONE
-            : attachments.containing(who.partnership(), words);
+            : attachments.containing(user.partnership(), words);
     MeetingMatches meetings = inMeetings(matcher, inFiles);
     matches.addAll(
         byText(others, typed, matcher, inFiles, meetings.byCase(), limit - matches.size()));
@@ -245,7 +245,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
       long limit) {
     Set<String> inNotes =
         queries
-            .read(who, request -> new SearchCandidates(request).casesWithOwnNote(matcher))
+            .read(user, request -> new SearchCandidates(request).casesWithOwnNote(matcher))
             .orElse(Set.of());
     Set<String> candidates = new HashSet<>(storedTextMatches(cases, typed));
     candidates.addAll(inNotes);
@@ -266,10 +266,11 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
   private static Optional<ListRows.Found> newestEntry(
       CaseView view, Predicate<String> matcher, Set<Long> withFile) {
     return view.history().stream()
-        .sorted(Comparator.comparing(JournalEntry::place).reversed())
-        .filter(entry -> withFile.contains(entry.place()) || SearchableText.matches(entry, matcher))
+        .sorted(Comparator.comparing(JournalEntry::sequence).reversed())
+        .filter(
+            entry -> withFile.contains(entry.sequence()) || SearchableText.matches(entry, matcher))
         .findFirst()
-        .map(entry -> ListRows.Found.in(entry.place(), view.words().title(entry)));
+        .map(entry -> ListRows.Found.in(entry.sequence(), view.formatter().title(entry)));
   }
 
   /** The ids of the cases in which the database finds all the words in one stored value. */
@@ -288,7 +289,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
           read(
               request ->
                   List.copyOf(
-                      request.tx().cases().containingWords(who.partnership(), ids, words))));
+                      request.tx().cases().containingWords(user.partnership(), ids, words))));
     }
     return matching;
   }
@@ -298,7 +299,7 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
     for (MeetingRow row :
         read(request -> new SearchCandidates(request).meetings(matcher, inFiles))) {
       queries
-          .read(who, request -> MeetingContent.load(request, row))
+          .read(user, request -> MeetingContent.load(request, row))
           .ifPresent(meeting -> collect(meeting, matcher, inFiles, matches));
     }
     return matches;
@@ -356,6 +357,6 @@ record CaseSearch(QueryRunner queries, AttachmentSearch attachments, TenantUser 
   }
 
   private <T> List<T> read(Function<RequestContext, List<T>> query) {
-    return queries.read(who, query).orElse(List.of());
+    return queries.read(user, query).orElse(List.of());
   }
 }

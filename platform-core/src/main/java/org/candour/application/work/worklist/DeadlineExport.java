@@ -17,7 +17,7 @@ import org.candour.domain.time.LondonTime;
  * Exports deadlines as a spreadsheet, earliest first. Reads in batches, like {@link
  * CaseListExport}.
  */
-record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter which)
+record DeadlineExport(QueryRunner queries, TenantUser user, ListRows.WorkFilter which)
     implements SpreadsheetWriter.Content {
   private static final List<SpreadsheetColumn> COLUMNS =
       List.of(
@@ -68,7 +68,7 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
    */
   private List<ListRows.WorkRow> personalRows() throws IOException {
     return queries
-        .read(who, request -> WorkListPageBuilder.of(request, which).personalRows())
+        .read(user, request -> WorkListPageBuilder.of(request, which).personalRows())
         .orElseThrow(CaseListExport::accessLost)
         .stream()
         .filter(row -> row.task().filter(task -> task.kind() == ListRows.Task.Kind.OWN).isEmpty())
@@ -78,7 +78,7 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
   private List<ListRows.WorkRow> next(Optional<Instant> since, long before) throws IOException {
     return queries
         .read(
-            who,
+            user,
             request ->
                 new WorkListQueries(request).next(which, since, before, CaseListExport.BATCH_SIZE))
         .orElseThrow(CaseListExport::accessLost);
@@ -91,7 +91,7 @@ record DeadlineExport(QueryRunner queries, TenantUser who, ListRows.WorkFilter w
         row.reference().isEmpty() ? row.title() : row.reference(),
         row.task().map(ListRows.Task::initials).orElse(""),
         LondonTime.lastDay(row.dueBefore()),
-        row.stands().orElse(row.overdue() ? "Overdue" : "Open"),
+        row.status().orElse(row.overdue() ? "Overdue" : "Open"),
         row.overdue() ? "Yes" : "",
         row.owesName(),
         row.unassignedReason().orElse(""),

@@ -10,19 +10,19 @@ import org.candour.application.common.store.progress.ProgressRepository;
 /** Lists open tasks that the deadline projection cannot: undated ones, and approvals. */
 public record OpenTaskQuery(RequestContext request, AccessScope to) {
 
-  /** Returns up to {@code most} tasks without a due date, oldest case first. */
-  public List<ListRows.OpenTask> undated(boolean own, int most) {
-    return rows(repository().undatedTasks(request.partnership(), to, own, most));
+  /** Returns up to {@code maximum} tasks without a due date, oldest case first. */
+  public List<ListRows.OpenTask> undated(boolean own, int maximum) {
+    return rows(repository().undatedTasks(request.partnership(), to, own, maximum));
   }
 
-  /** Returns up to {@code most} of the caller's endorsements and individual decisions. */
-  public List<ListRows.OpenTask> approvals(int most) {
-    return rows(repository().approvals(request.partnership(), to, most));
+  /** Returns up to {@code maximum} of the caller's endorsements and individual decisions. */
+  public List<ListRows.OpenTask> approvals(int maximum) {
+    return rows(repository().approvals(request.partnership(), to, maximum));
   }
 
   /** Returns the open tasks for one step of a review type. */
-  public List<ListRows.OpenTask> atStep(String reviewType, String step, int most) {
-    return rows(repository().tasksAtStep(request.partnership(), to, reviewType, step, most));
+  public List<ListRows.OpenTask> atStep(String reviewType, String step, int maximum) {
+    return rows(repository().tasksAtStep(request.partnership(), to, reviewType, step, maximum));
   }
 
   private ProgressRepository repository() {

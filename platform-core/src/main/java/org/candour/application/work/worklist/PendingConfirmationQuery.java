@@ -38,7 +38,8 @@ record PendingConfirmationQuery(RequestContext request) {
                 Stream.ofNullable(references.get(row.caseId()))
                     .map(
                         reference ->
-                            new ListRows.ToConfirm(reference, row.place(), row.at(), row.waits())))
+                            new ListRows.ToConfirm(
+                                reference, row.sequence(), row.at(), row.waits())))
         .toList();
   }
 

@@ -57,8 +57,9 @@ record UnassignedWorkQuery(RequestContext request) {
 
   private List<String> vacant(Appointments appointments, LocalDate day) {
     return Stream.concat(
-            Engine.vacancies(framework(), appointments, day).stream().map(Vacancy::says),
-            Engine.vacantPosts(framework(), appointments, day).stream().map(VacantAgencyPost::says))
+            Engine.vacancies(framework(), appointments, day).stream().map(Vacancy::message),
+            Engine.vacantPosts(framework(), appointments, day).stream()
+                .map(VacantAgencyPost::message))
         .toList();
   }
 

@@ -110,7 +110,7 @@ record WorkListPageBuilder(
             end,
             !waits && !request.now().isBefore(end),
             task(Task.Kind.ACTION, item.row().action(), about, request))
-        .withStatus(waits ? Optional.of(item.row().state().words()) : Optional.empty());
+        .withStatus(waits ? Optional.of(item.row().state().displayText()) : Optional.empty());
   }
 
   private static WorkRow displayRow(PrivateTask task, RequestContext request) {
@@ -188,10 +188,10 @@ record WorkListPageBuilder(
         .toList();
   }
 
-  /** Counts up to {@code most + 1}, which signals that there are more. */
-  private long count(AccessScope scope, Due due, long most) {
+  /** Counts up to {@code maximum + 1}, which signals that there are more. */
+  private long count(AccessScope scope, Due due, long maximum) {
     DueFilter filter = lists.dueFilter(new ListRows.WorkFilter(which.mine(), due), mine);
-    return request().tx().dueDates().countUpTo(request().partnership(), scope, filter, most + 1);
+    return request().tx().dueDates().countUpTo(request().partnership(), scope, filter, maximum + 1);
   }
 
   /** Returns the first tasks. A step with several time limits is listed once, by the earliest. */
@@ -251,8 +251,8 @@ record WorkListPageBuilder(
     Instant first = start == 0 || due.isEmpty() ? Instant.MIN : due.get(0).row().dueBefore();
     List<LazyRow> later =
         others.stream().filter(lazyRow -> !lazyRow.row().dueBefore().isBefore(first)).toList();
-    long most = Math.max(ListRows.COUNT_CAP, from + 2L * size);
-    long counted = count(scope, which.due(), most);
+    long maximum = Math.max(ListRows.COUNT_CAP, from + 2L * size);
+    long counted = count(scope, which.due(), maximum);
     List<LazyRow> rows =
         Stream.concat(due.stream(), later.stream())
             .sorted(Comparator.comparing(lazyRow -> lazyRow.row().dueBefore()))
@@ -261,6 +261,6 @@ record WorkListPageBuilder(
             .sorted(Comparator.comparing(lazyRow -> !lazyRow.row().overdue()))
             .toList();
     return new ListRows.Page<>(
-        display(rows), number, size, Math.min(counted, most) + others.size(), counted > most);
+        display(rows), number, size, Math.min(counted, maximum) + others.size(), counted > maximum);
   }
 }

@@ -97,8 +97,8 @@ public record WorkListQueries(RequestContext request) {
     DueFilter filter =
         dueFilter(new ListRows.WorkFilter(mineOnly, ListRows.WorkFilter.Due.ALL), ownerCodes);
     DueDateRepository due = request.tx().dueDates();
-    long most = Math.max(ListRows.COUNT_CAP, (page + 1L) * DueItem.PAGE);
-    long counted = due.countUpTo(partnership(), scope, filter, most + 1);
+    long maximum = Math.max(ListRows.COUNT_CAP, (page + 1L) * DueItem.PAGE);
+    long counted = due.countUpTo(partnership(), scope, filter, maximum + 1);
     return work(
         new ListRows.Counts(
             request
@@ -113,8 +113,8 @@ public record WorkListQueries(RequestContext request) {
             due.list(partnership(), scope, filter, page).stream().map(mapper::of).toList(),
             page,
             DueItem.PAGE,
-            Math.min(counted, most),
-            counted > most));
+            Math.min(counted, maximum),
+            counted > maximum));
   }
 
   /** Assembles the work list from the given counts and deadlines. */
@@ -137,13 +137,13 @@ public record WorkListQueries(RequestContext request) {
    * @param scope the result of {@link #owingScope}
    */
   public ListRows.Page<ListRows.WorkRow> firstTasks(
-      AccessScope scope, AssignedActionQuery actions, int most) {
+      AccessScope scope, AssignedActionQuery actions, int maximum) {
     return WorkListPageBuilder.of(
             request,
             new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL),
             scope.responsibleParty(),
             actions)
-        .firstTasks(scope, most);
+        .firstTasks(scope, maximum);
   }
 
   /** Returns the meeting records that the caller has yet to confirm. */
@@ -175,14 +175,14 @@ public record WorkListQueries(RequestContext request) {
    * @param before the number of matching rows to skip
    */
   List<ListRows.WorkRow> next(
-      ListRows.WorkFilter which, Optional<Instant> since, long before, int most) {
+      ListRows.WorkFilter which, Optional<Instant> since, long before, int maximum) {
     Set<String> ownerCodes = callerOwnerCodes();
     WorkRowMapper mapper = new WorkRowMapper(request, ownerCodes);
     DueFilter all = dueFilter(which, ownerCodes);
     return request
         .tx()
         .dueDates()
-        .next(partnership(), to(), since.map(all::since).orElse(all), before, most)
+        .next(partnership(), to(), since.map(all::since).orElse(all), before, maximum)
         .stream()
         .map(mapper::of)
         .toList();
@@ -297,9 +297,9 @@ public record WorkListQueries(RequestContext request) {
   record CaseBatch(List<ListRows.CaseRow> rows, String last) {}
 
   /** Returns the cases older than the one with the given id, or the newest if the id is empty. */
-  CaseBatch older(String text, String id, int most) {
+  CaseBatch older(String text, String id, int maximum) {
     List<CaseRow> rows =
-        request.tx().cases().older(partnership(), to(), byReference(text), id, most);
+        request.tx().cases().older(partnership(), to(), byReference(text), id, maximum);
     return new CaseBatch(
         rows(to(), rows, Map.of(), Map.of()), rows.isEmpty() ? id : rows.get(rows.size() - 1).id());
   }
@@ -321,17 +321,17 @@ public record WorkListQueries(RequestContext request) {
     }
     AccessScope scope = checkedForExclusions(to());
     List<CaseRow> found = request.tx().cases().page(partnership(), scope, CaseFilter.all(), page);
-    long most = (page + PAGES_COUNTED_AHEAD) * PageOfCases.SIZE;
+    long maximum = (page + PAGES_COUNTED_AHEAD) * PageOfCases.SIZE;
     long counted =
         page == 1 && found.size() < PageOfCases.SIZE
             ? found.size()
-            : request.tx().cases().countUpTo(partnership(), scope, CaseFilter.all(), most + 1);
+            : request.tx().cases().countUpTo(partnership(), scope, CaseFilter.all(), maximum + 1);
     return new ListRows.Page<>(
         rows(scope, found, Map.of()),
         page,
         PageOfCases.SIZE,
-        Math.min(counted, most),
-        counted > most);
+        Math.min(counted, maximum),
+        counted > maximum);
   }
 
   /** The maximum number of changed cases in one response. */

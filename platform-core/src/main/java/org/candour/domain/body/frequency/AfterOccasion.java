@@ -36,7 +36,7 @@ public record AfterOccasion(String occasion, String name, Limit limit) implement
       Occurrences occurrences,
       WorkingCalendar calendar) {
     DeadlineCalculation due = limit.from(new OnDate(occurrence.day()), calendar);
-    String says = "After " + name + " (" + occurrence.about() + "): " + due.words() + ".";
+    String message = "After " + name + " (" + occurrence.about() + "): " + due.displayText() + ".";
     Optional<LocalDate> done =
         occurrences.times().stream()
             .filter(time -> time.satisfies(occurrence) && !time.day().isAfter(day))
@@ -49,20 +49,20 @@ public record AfterOccasion(String occasion, String name, Limit limit) implement
                     time.satisfies(occurrence)
                         && time.day().isAfter(day)
                         && !time.day().isAfter(due.day()));
-    return done.map(on -> fulfilled(on, due, says, occurrences))
-        .orElseGet(() -> ExpectedOccurrence.pending(due.day(), day, set, says));
+    return done.map(on -> fulfilled(on, due, message, occurrences))
+        .orElseGet(() -> ExpectedOccurrence.pending(due.day(), day, set, message));
   }
 
   private static ExpectedOccurrence fulfilled(
-      LocalDate on, DeadlineCalculation due, String says, Occurrences occurrences) {
+      LocalDate on, DeadlineCalculation due, String message, Occurrences occurrences) {
     String when =
         " " + Sentence.capitalise(occurrences.words().done()) + " on " + LondonTime.format(on);
     String late = on.isAfter(due.day()) ? ", after the deadline." : ".";
-    return new ExpectedOccurrence(State.KEPT, due.day(), says + when + late);
+    return new ExpectedOccurrence(State.KEPT, due.day(), message + when + late);
   }
 
   @Override
-  public String words() {
-    return "within " + limit.words() + " of: " + name;
+  public String displayText() {
+    return "within " + limit.displayText() + " of: " + name;
   }
 }

@@ -36,8 +36,8 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
       List<ExpectedOccurrence> all) {
     int held = countIn(span, occurrences.done(day));
     if (held < atLeast) {
-      String says = "Missed: " + counted(held, occurrences) + " " + span.describe() + ".";
-      all.add(new ExpectedOccurrence(State.MISSED, span.last(), says));
+      String message = "Missed: " + counted(held, occurrences) + " " + span.describe() + ".";
+      all.add(new ExpectedOccurrence(State.MISSED, span.last(), message));
     }
   }
 
@@ -45,17 +45,23 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
       CalendarCycle.Span span, Occurrences occurrences, LocalDate day) {
     int held = countIn(span, occurrences.done(day));
     int set = countIn(span, occurrences.scheduled(day));
-    String says = counted(held, occurrences) + ", " + set + " scheduled, " + span.describe() + ".";
+    String message =
+        counted(held, occurrences) + ", " + set + " scheduled, " + span.describe() + ".";
     if (held >= atLeast) {
-      return new ExpectedOccurrence(State.KEPT, span.last(), says);
+      return new ExpectedOccurrence(State.KEPT, span.last(), message);
     }
     int missing = atLeast - held - set;
     return missing <= 0
-        ? new ExpectedOccurrence(State.SET, span.last(), says)
+        ? new ExpectedOccurrence(State.SET, span.last(), message)
         : new ExpectedOccurrence(
             State.OPEN,
             span.last(),
-            says + " " + missing + " more to schedule by " + LondonTime.format(span.last()) + ".");
+            message
+                + " "
+                + missing
+                + " more to schedule by "
+                + LondonTime.format(span.last())
+                + ".");
   }
 
   private String counted(int held, Occurrences occurrences) {
@@ -67,7 +73,7 @@ public record CalendarPeriodFrequency(int atLeast, CalendarCycle cycle, String c
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     String times = atLeast == 1 ? "once" : atLeast == 2 ? "twice" : atLeast + " times";
     return "at least " + times + " in each " + called;
   }

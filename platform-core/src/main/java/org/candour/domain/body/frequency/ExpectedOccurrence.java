@@ -7,9 +7,9 @@ import org.candour.domain.time.LondonTime;
  * One required occurrence of a recurring meeting or duty, with its status.
  *
  * @param by the last day on which it is on time
- * @param says the full explanation, including how the date was calculated
+ * @param message the full explanation, including how the date was calculated
  */
-public record ExpectedOccurrence(State state, LocalDate by, String says) {
+public record ExpectedOccurrence(State state, LocalDate by, String message) {
   /** The status of a required occurrence. */
   public enum State {
     /** Done. */
@@ -32,12 +32,12 @@ public record ExpectedOccurrence(State state, LocalDate by, String says) {
   }
 
   /** Creates an occurrence that is not yet done: overdue, scheduled or open. */
-  static ExpectedOccurrence pending(LocalDate by, LocalDate today, boolean set, String says) {
+  static ExpectedOccurrence pending(LocalDate by, LocalDate today, boolean set, String message) {
     State state = by.isBefore(today) ? State.OVERDUE : set ? State.SET : State.OPEN;
     return new ExpectedOccurrence(
         state,
         by,
-        says
+        message
             + switch (state) {
               case OVERDUE -> " It was due by " + LondonTime.format(by) + ".";
               case SET -> " It is scheduled in time.";

@@ -55,9 +55,9 @@ public record FixedInterval(Recurrence recurrence) implements Frequency {
 
   private static ExpectedOccurrence pending(
       DeadlineCalculation on, LocalDate today, Occurrences occurrences, Recurrence recurrence) {
-    String says = Sentence.capitalise(recurrence.words()) + ". " + explain(on);
+    String message = Sentence.capitalise(recurrence.displayText()) + ". " + explain(on);
     return ExpectedOccurrence.pending(
-        on.day(), today, occurrences.isScheduledBy(on.day(), today), says);
+        on.day(), today, occurrences.isScheduledBy(on.day(), today), message);
   }
 
   private static ExpectedOccurrence fulfilled(DeadlineCalculation next) {
@@ -65,11 +65,11 @@ public record FixedInterval(Recurrence recurrence) implements Frequency {
   }
 
   private static String explain(DeadlineCalculation on) {
-    return on.words() + ".";
+    return on.displayText() + ".";
   }
 
   @Override
-  public String words() {
-    return recurrence.words();
+  public String displayText() {
+    return recurrence.displayText();
   }
 }

@@ -23,5 +23,5 @@ public sealed interface Frequency
   List<ExpectedOccurrence> on(LocalDate day, Occurrences occurrences, WorkingCalendar calendar);
 
   /** Describes the frequency, such as "at least 4 times in each year". */
-  String words();
+  String displayText();
 }

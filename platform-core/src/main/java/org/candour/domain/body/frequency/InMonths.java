@@ -44,17 +44,17 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
   }
 
   private ExpectedOccurrence skipped(YearMonth month, Occurrences occurrences) {
-    String says =
+    String message =
         "No "
             + occurrences.words().one()
             + " "
             + occurrences.words().done()
             + " in "
-            + words(month);
+            + displayText(month);
     return usually
         ? new ExpectedOccurrence(
-            State.UNUSUAL, month.atEndOfMonth(), says + ", when there usually is one.")
-        : new ExpectedOccurrence(State.MISSED, month.atEndOfMonth(), "Missed: " + says + ".");
+            State.UNUSUAL, month.atEndOfMonth(), message + ", when there usually is one.")
+        : new ExpectedOccurrence(State.MISSED, month.atEndOfMonth(), "Missed: " + message + ".");
   }
 
   /**
@@ -66,30 +66,30 @@ public record InMonths(Set<Month> months, boolean usually) implements Frequency 
       month = month.plusMonths(1);
     }
     LocalDate last = month.atEndOfMonth();
-    String says =
+    String message =
         (usually ? "Usually " : "To be ")
             + occurrences.words().done()
             + " in "
-            + words(month)
+            + displayText(month)
             + ".";
-    return ExpectedOccurrence.pending(last, day, !none(month, occurrences.scheduled(day)), says);
+    return ExpectedOccurrence.pending(last, day, !none(month, occurrences.scheduled(day)), message);
   }
 
   private static boolean none(YearMonth month, List<LocalDate> days) {
     return days.stream().noneMatch(day -> YearMonth.from(day).equals(month));
   }
 
-  private static String words(YearMonth month) {
-    return words(month.getMonth()) + " " + month.getYear();
+  private static String displayText(YearMonth month) {
+    return displayText(month.getMonth()) + " " + month.getYear();
   }
 
-  private static String words(Month month) {
+  private static String displayText(Month month) {
     return month.getDisplayName(TextStyle.FULL, Locale.UK);
   }
 
   @Override
-  public String words() {
-    List<String> names = new TreeSet<>(months).stream().map(InMonths::words).toList();
+  public String displayText() {
+    List<String> names = new TreeSet<>(months).stream().map(InMonths::displayText).toList();
     return (usually ? "usually in " : "in ") + Sentence.and(names);
   }
 }

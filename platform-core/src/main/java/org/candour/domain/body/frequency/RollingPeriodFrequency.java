@@ -28,11 +28,11 @@ public record RollingPeriodFrequency(int atLeast, Limit period) implements Frequ
   private String explain(int owed, LocalDate from, List<LocalDate> done, Occurrences occurrences) {
     String last =
         done.isEmpty() ? "none" : "the last on " + LondonTime.format(done.get(done.size() - 1));
-    return Sentence.capitalise(words())
+    return Sentence.capitalise(displayText())
         + ": "
         + occurrences.words().count(owed)
         + " more within "
-        + period.words()
+        + period.displayText()
         + " of "
         + LondonTime.format(from)
         + "; "
@@ -43,7 +43,7 @@ public record RollingPeriodFrequency(int atLeast, Limit period) implements Frequ
   }
 
   @Override
-  public String words() {
-    return "at least " + atLeast + " in any " + period.words();
+  public String displayText() {
+    return "at least " + atLeast + " in any " + period.displayText();
   }
 }

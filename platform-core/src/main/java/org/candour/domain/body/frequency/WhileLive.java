@@ -32,7 +32,7 @@ public record WhileLive(String review, String name, Recurrence recurrence) imple
   }
 
   @Override
-  public String words() {
-    return recurrence.words() + " while a review is live: " + name;
+  public String displayText() {
+    return recurrence.displayText() + " while a review is live: " + name;
   }
 }

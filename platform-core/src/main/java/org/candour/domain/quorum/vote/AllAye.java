@@ -16,7 +16,7 @@ public record AllAye(Electorate electorate) implements Voting {
     List<Seat> all = electorate.of(poll.seats());
     List<String> without = seatsWithoutAye(all, tally);
     boolean carried = without.isEmpty() && !all.isEmpty();
-    String says =
+    String message =
         carried
             ? "Carried: all " + all.size() + " " + electorate.label() + " voted in favour."
             : "Not carried: all "
@@ -28,7 +28,8 @@ public record AllAye(Electorate electorate) implements Voting {
                 + " Did not vote in favour: "
                 + Sentence.and(without)
                 + ".";
-    return tally.verdict(carried ? VoteVerdict.State.CARRIED : VoteVerdict.State.NOT_CARRIED, says);
+    return tally.verdict(
+        carried ? VoteVerdict.State.CARRIED : VoteVerdict.State.NOT_CARRIED, message);
   }
 
   private static List<String> seatsWithoutAye(List<Seat> all, Tally tally) {
@@ -41,7 +42,7 @@ public record AllAye(Electorate electorate) implements Voting {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return "All " + electorate.describe() + " must vote in favour, including any who are absent.";
   }
 }

@@ -146,20 +146,20 @@ public record CastingVote(
     List<Reason> refused = new ArrayList<>(verdict.refused());
     casting.forEach(vote -> refused.add(VoteValidator.ruleReason(why)));
     return new VoteVerdict(
-        verdict.state(), verdict.says(), verdict.cast(), verdict.notVoted(), refused);
+        verdict.state(), verdict.message(), verdict.cast(), verdict.notVoted(), refused);
   }
 
   private static VoteVerdict withExplanation(VoteVerdict verdict, String why) {
     return new VoteVerdict(
         verdict.state(),
-        verdict.says() + " " + why,
+        verdict.message() + " " + why,
         verdict.cast(),
         verdict.notVoted(),
         verdict.refused());
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     String except =
         notOn.isEmpty()
             ? ""

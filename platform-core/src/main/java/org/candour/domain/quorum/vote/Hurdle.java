@@ -11,8 +11,8 @@ import org.candour.domain.quorum.Threshold;
  */
 public record Hurdle(Threshold bar, SeatClass of, boolean byWeight) {
   /** Describes the threshold, such as "at least two thirds of the weight". */
-  public String words() {
-    return bar.words() + " of " + measureText();
+  public String displayText() {
+    return bar.displayText() + " of " + measureText();
   }
 
   /**
@@ -21,6 +21,6 @@ public record Hurdle(Threshold bar, SeatClass of, boolean byWeight) {
    */
   String measureText() {
     String noun = byWeight ? "the weighted vote" : "the members";
-    return of.tag().isEmpty() ? noun : noun + " in " + of.words();
+    return of.tag().isEmpty() ? noun : noun + " in " + of.displayText();
   }
 }

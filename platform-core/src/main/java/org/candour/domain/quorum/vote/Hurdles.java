@@ -32,10 +32,13 @@ public record Hurdles(
     List<SeatCount> ayes = cast(tally, poll, List.of(Ballot.AYE));
     List<SeatCount> all = all(tally, poll);
     boolean carried = hurdles.stream().allMatch(h -> cleared(h, ayes, all));
-    List<String> says = hurdles.stream().map(h -> explain(h, ayes, all)).toList();
+    List<String> sentences = hurdles.stream().map(h -> explain(h, ayes, all)).toList();
     return tally.verdict(
         carried ? VoteVerdict.State.CARRIED : VoteVerdict.State.NOT_CARRIED,
-        (carried ? "Carried: " : "Not carried: ") + tally.summary() + " " + String.join(" ", says));
+        (carried ? "Carried: " : "Not carried: ")
+            + tally.summary()
+            + " "
+            + String.join(" ", sentences));
   }
 
   private boolean cleared(Hurdle hurdle, List<SeatCount> ayes, List<SeatCount> all) {
@@ -56,7 +59,7 @@ public record Hurdles(
   }
 
   /** Returns the hurdle's total if every seat were filled and present. */
-  public int most(List<Seat> seats, Hurdle hurdle) {
+  public int maximum(List<Seat> seats, Hurdle hurdle) {
     return sum(hurdle, electorate(seats));
   }
 
@@ -111,12 +114,12 @@ public record Hurdles(
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return Sentence.capitalise(electorate.describe())
         + " vote; needed: "
-        + Sentence.and(hurdles.stream().map(Hurdle::words).toList())
+        + Sentence.and(hurdles.stream().map(Hurdle::displayText).toList())
         + ", "
-        + among.words()
+        + among.displayText()
         + ".";
   }
 }

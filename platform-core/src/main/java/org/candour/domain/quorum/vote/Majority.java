@@ -18,14 +18,14 @@ public record Majority(Electorate electorate, Among among) implements Voting {
     /** The whole membership; abstentions and absences count against. */
     ELECTORATE("of the membership");
 
-    private final String words;
+    private final String displayText;
 
-    Among(String words) {
-      this.words = words;
+    Among(String text) {
+      this.displayText = text;
     }
 
-    String words() {
-      return words;
+    String displayText() {
+      return displayText;
     }
   }
 
@@ -53,14 +53,20 @@ public record Majority(Electorate electorate, Among among) implements Voting {
   private String needed(int all) {
     return all == 0
         ? " No votes have been recorded."
-        : " Needed: more than half " + among.words + ", so " + (all / 2 + 1) + " of " + all + ".";
+        : " Needed: more than half "
+            + among.displayText
+            + ", so "
+            + (all / 2 + 1)
+            + " of "
+            + all
+            + ".";
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return Sentence.capitalise(electorate.describe())
         + " vote; more than half "
-        + among.words
+        + among.displayText
         + " decides.";
   }
 }

@@ -69,7 +69,7 @@ record Tally(Headcount counted, Map<PersonId, CountedVote> cast, List<Reason> re
         + ".";
   }
 
-  VoteVerdict verdict(VoteVerdict.State state, String says) {
-    return new VoteVerdict(state, says, List.copyOf(cast.values()), notVoted(), refused);
+  VoteVerdict verdict(VoteVerdict.State state, String message) {
+    return new VoteVerdict(state, message, List.copyOf(cast.values()), notVoted(), refused);
   }
 }

@@ -38,7 +38,7 @@ public record Unanimity(Electorate electorate) implements Voting {
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return "Agreement of all " + electorate.describe() + " present.";
   }
 }

@@ -60,8 +60,8 @@ record VoteValidator(Headcount counted, Poll poll) {
     return attendee.seat().isEmpty() || attendee.seat().equals(Optional.of(vote.seat()));
   }
 
-  static Reason ruleReason(String says) {
+  static Reason ruleReason(String message) {
     return new Reason(
-        Reason.Kind.RULE, says, Optional.empty(), Optional.empty(), Optional.of("votes"));
+        Reason.Kind.RULE, message, Optional.empty(), Optional.empty(), Optional.of("votes"));
   }
 }

@@ -11,7 +11,11 @@ import org.candour.domain.rule.Reason;
  * @param refused a reason for each invalid vote
  */
 public record VoteVerdict(
-    State state, String says, List<CountedVote> cast, List<String> notVoted, List<Reason> refused) {
+    State state,
+    String message,
+    List<CountedVote> cast,
+    List<String> notVoted,
+    List<Reason> refused) {
   public VoteVerdict {
     cast = List.copyOf(cast);
     notVoted = List.copyOf(notVoted);

@@ -15,7 +15,7 @@ public sealed interface Voting
   Electorate electorate();
 
   /** Describes the rule. */
-  String words();
+  String displayText();
 
   /** Returns the vote weights by seat, if any. The default weight is 1. */
   default Map<String, Integer> weights() {

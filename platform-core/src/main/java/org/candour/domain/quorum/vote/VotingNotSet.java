@@ -44,13 +44,13 @@ public record VotingNotSet(Optional<Voting> recommended, boolean adopted) implem
   }
 
   private static String recommendation(Voting voting) {
-    return " Recommended: " + Sentence.uncapitalise(voting.words());
+    return " Recommended: " + Sentence.uncapitalise(voting.displayText());
   }
 
   @Override
-  public String words() {
+  public String displayText() {
     return adopted && recommended.isPresent()
-        ? recommended.get().words()
+        ? recommended.get().displayText()
         : NOT_SET + recommended.map(VotingNotSet::recommendation).orElse("");
   }
 

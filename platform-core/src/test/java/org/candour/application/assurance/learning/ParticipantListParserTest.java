@@ -27,7 +27,7 @@ class ParticipantListParserTest {
             "Ann\nbo@\na@example.org b@example.org c@example.org\nd@example.org, e@example.org\nd@example.org, f@example.org",
             List.of());
     assertThat(list.errors())
-        .extracting(reason -> reason.says().substring(0, 6))
+        .extracting(reason -> reason.message().substring(0, 6))
         .containsExactly("Line 1", "Line 2", "Line 3", "Line 5");
     assertThat(new ParticipantListParser(" ", List.of()).errors()).hasSize(1);
   }

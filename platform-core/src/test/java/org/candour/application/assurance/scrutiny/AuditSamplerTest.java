@@ -111,20 +111,20 @@ class AuditSamplerTest {
       return at;
     }
 
-    static AppointmentCommand.Appoint appointment(String person, Holding what) {
+    static AppointmentCommand.Appoint appointment(String person, Holding holding) {
       return new AppointmentCommand.Appoint(
-          new PersonId(person), "council", what, TODAY, Optional.empty(), Map.of());
+          new PersonId(person), "council", holding, TODAY, Optional.empty(), Map.of());
     }
 
-    void knows(String person, Holding what) {
+    void knows(String person, Holding holding) {
       appoints(
           new PersonCommand.NamePerson(new PersonId(person), person + " <b>"),
-          appointment(person, what));
+          appointment(person, holding));
     }
 
     void appoints(PeopleCommand... commands) {
       for (PeopleCommand command : commands) {
-        done(casework().people().execute(who("ann"), command, CommandOptions.now()));
+        done(casework().people().execute(user("ann"), command, CommandOptions.now()));
       }
     }
 
@@ -136,7 +136,7 @@ class AuditSamplerTest {
       return new Casework(db.store(), new ReferenceDataCache(new Texts()), () -> now);
     }
 
-    TenantUser who(String person) {
+    TenantUser user(String person) {
       return new TenantUser(db.here(), new PersonId(person));
     }
 
@@ -147,7 +147,7 @@ class AuditSamplerTest {
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
-      return done(casework().cases().refer(who("officer"), referral, CommandOptions.now()))
+      return done(casework().cases().refer(user("officer"), referral, CommandOptions.now()))
           .reference();
     }
 
@@ -162,7 +162,7 @@ class AuditSamplerTest {
           casework()
               .access()
               .execute(
-                  who("ann"),
+                  user("ann"),
                   reference,
                   new AccessCommand.DeclareConflict(new PersonId(person), "A cousin."),
                   CommandOptions.now()));
@@ -173,7 +173,7 @@ class AuditSamplerTest {
           casework()
               .access()
               .execute(
-                  who("ann"),
+                  user("ann"),
                   reference,
                   new AccessCommand.EndConflict(new PersonId(person), "Not a cousin."),
                   CommandOptions.now()));
@@ -183,7 +183,9 @@ class AuditSamplerTest {
       return casework()
           .scrutiny()
           .draw(
-              who(person), new SamplingCommand.DrawSample(frame, size, seed), CommandOptions.now());
+              user(person),
+              new SamplingCommand.DrawSample(frame, size, seed),
+              CommandOptions.now());
     }
 
     SampleView drawn(int size, String seed) {
@@ -191,11 +193,11 @@ class AuditSamplerTest {
     }
 
     SampleView sees(String person, SampleView sample) {
-      return casework().scrutiny().sample(who(person), sample.row().place()).orElseThrow();
+      return casework().scrutiny().sample(user(person), sample.row().sequence()).orElseThrow();
     }
 
     PeopleHistory history(String person) {
-      return casework().auditTrail().ofPartnership(who(person)).orElseThrow();
+      return casework().auditTrail().ofPartnership(user(person)).orElseThrow();
     }
   }
 
@@ -208,7 +210,7 @@ class AuditSamplerTest {
 
   private static List<String> refused(Outcome<SampleView> outcome) {
     if (outcome instanceof Outcome.Refused<SampleView> refused) {
-      return refused.reasons().stream().map(Reason::says).toList();
+      return refused.reasons().stream().map(Reason::message).toList();
     }
     throw new AssertionError(outcome);
   }
@@ -227,8 +229,8 @@ class AuditSamplerTest {
     assertTrue(history.chainHolds());
     StoredEntry last = history.stored().get(history.stored().size() - 1);
     assertEquals("sample-drawn", last.kind());
-    assertEquals(drawn.row().place(), last.place());
-    SampleDrawn kept = (SampleDrawn) history.entries().get(history.entries().size() - 1).what();
+    assertEquals(drawn.row().sequence(), last.sequence());
+    SampleDrawn kept = (SampleDrawn) history.entries().get(history.entries().size() - 1).event();
     assertEquals(
         new SampleDrawn(
             "48213377",
@@ -247,17 +249,17 @@ class AuditSamplerTest {
   void that_change_no_case_and_no_appointment(TestStore db) {
     Fixture at = Fixture.staffed(db);
     String reference = at.refer();
-    int entries = at.casework().auditTrail().entries(at.who("ann"), reference).size();
+    int entries = at.casework().auditTrail().entries(at.user("ann"), reference).size();
     var rows = db.get(tx -> tx.appointments().all(db.here()));
     at.drawn(4, "1");
-    assertEquals(entries, at.casework().auditTrail().entries(at.who("ann"), reference).size());
+    assertEquals(entries, at.casework().auditTrail().entries(at.user("ann"), reference).size());
     assertEquals(rows, db.get(tx -> tx.appointments().all(db.here())));
     assertEquals(
         List.of(),
         at
             .casework()
             .people()
-            .view(at.who("ann"), Optional.empty())
+            .view(at.user("ann"), Optional.empty())
             .orElseThrow()
             .roster()
             .held()
@@ -289,7 +291,7 @@ class AuditSamplerTest {
           at
               .casework()
               .people()
-              .view(at.who("ann"), Optional.empty())
+              .view(at.user("ann"), Optional.empty())
               .orElseThrow()
               .roster()
               .held()
@@ -312,18 +314,19 @@ class AuditSamplerTest {
       for (String person : List.of("sue", "tom", "ann")) {
         assertEquals(references(drawn), references(at.sees(person, drawn)), person);
         assertEquals(
-            List.of(drawn.row()), at.casework().scrutiny().samples(at.who(person)).orElseThrow());
+            List.of(drawn.row()), at.casework().scrutiny().samples(at.user(person)).orElseThrow());
       }
       for (String person : List.of("dan", "officer", "nobody")) {
-        assertTrue(at.casework().scrutiny().samples(at.who(person)).isEmpty(), person);
+        assertTrue(at.casework().scrutiny().samples(at.user(person)).isEmpty(), person);
         assertTrue(
-            at.casework().scrutiny().sample(at.who(person), drawn.row().place()).isEmpty(), person);
+            at.casework().scrutiny().sample(at.user(person), drawn.row().sequence()).isEmpty(),
+            person);
       }
       TenantUser tenantUser = new TenantUser(db.there(), new PersonId("sue"));
       assertTrue(at.casework().scrutiny().samples(tenantUser).isEmpty());
-      assertTrue(at.casework().scrutiny().sample(tenantUser, drawn.row().place()).isEmpty());
+      assertTrue(at.casework().scrutiny().sample(tenantUser, drawn.row().sequence()).isEmpty());
       assertTrue(
-          at.casework().scrutiny().sample(at.who("sue"), 1).isEmpty(), "an entry that is none");
+          at.casework().scrutiny().sample(at.user("sue"), 1).isEmpty(), "an entry that is none");
     }
   }
 
@@ -406,7 +409,7 @@ class AuditSamplerTest {
       at.drawn(2, "1");
       assertEquals(2, visibleSampleEvent(at, "ann").population());
       assertTrue(
-          at.casework().scrutiny().samples(at.who("dan")).isEmpty(), "who appoints somebody");
+          at.casework().scrutiny().samples(at.user("dan")).isEmpty(), "who appoints somebody");
       assertEquals(
           new SampleDrawn("1", 0, Optional.empty(), YEAR.from(), YEAR.to(), 0, "", List.of()),
           visibleSampleEvent(at, "dan"));
@@ -420,7 +423,7 @@ class AuditSamplerTest {
       assertEquals(Optional.empty(), seen.row().size());
       assertEquals(Optional.empty(), seen.row().population());
       assertEquals(
-          List.of(seen.row()), at.casework().scrutiny().samples(at.who(person)).orElseThrow());
+          List.of(seen.row()), at.casework().scrutiny().samples(at.user(person)).orElseThrow());
       assertEquals(
           new SampleDrawn(
               "1", 0, Optional.empty(), YEAR.from(), YEAR.to(), 0, "", references(seen)),
@@ -431,7 +434,7 @@ class AuditSamplerTest {
 
     private SampleDrawn visibleSampleEvent(Fixture at, String person) {
       List<JournalEntry> entries = at.history(person).entries();
-      return (SampleDrawn) entries.get(entries.size() - 1).what();
+      return (SampleDrawn) entries.get(entries.size() - 1).event();
     }
   }
 
@@ -481,22 +484,22 @@ class AuditSamplerTest {
       SampleView drawn = done(at.draws("sue", day, 3, "1"));
       Fixture later = at.later(Duration.ofDays(1));
       String moved = cases.iterator().next();
-      var view = later.casework().cases().view(later.who("ann"), moved).orElseThrow();
-      long place =
+      var view = later.casework().cases().view(later.user("ann"), moved).orElseThrow();
+      long sequence =
           view.history().stream()
-              .filter(e -> e.what() instanceof ReviewOpened)
+              .filter(e -> e.event() instanceof ReviewOpened)
               .findFirst()
               .orElseThrow()
-              .place();
+              .sequence();
       done(
           later
               .casework()
               .cases()
               .execute(
-                  later.who("ann"),
+                  later.user("ann"),
                   moved,
                   new CorrectionCommand.Correct(
-                      place, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
+                      sequence, "happened", new Value.Moment(new OnDate(TODAY.minusDays(2)))),
                   CommandOptions.now().withVersionTag(view.tag())));
       SampleView seen = later.sees("sue", drawn);
       assertEquals(Optional.of(new SampleView.Repeated(false, 2, 0, 1)), seen.repeated());
@@ -516,7 +519,7 @@ class AuditSamplerTest {
     SamplingFrame backwards = new SamplingFrame(TODAY, TODAY.minusDays(1), Optional.empty());
     assertEquals(1, refused(at.draws("sue", backwards, 4, "1")).size());
     assertEquals(1, refused(at.draws("sue", YEAR, -1, "1")).size());
-    assertEquals(List.of(), at.casework().scrutiny().samples(at.who("sue")).orElseThrow());
+    assertEquals(List.of(), at.casework().scrutiny().samples(at.user("sue")).orElseThrow());
   }
 
   @Test
@@ -531,15 +534,15 @@ class AuditSamplerTest {
             Optional.empty(),
             Optional.of("one-key-1"));
     SamplingCommand.DrawSample command = new SamplingCommand.DrawSample(YEAR, 2, "1");
-    SampleView first = done(at.casework().scrutiny().draw(at.who("sue"), command, keyed));
-    SampleView again = done(at.casework().scrutiny().draw(at.who("sue"), command, keyed));
+    SampleView first = done(at.casework().scrutiny().draw(at.user("sue"), command, keyed));
+    SampleView again = done(at.casework().scrutiny().draw(at.user("sue"), command, keyed));
     assertEquals(first, again);
-    assertEquals(1, at.casework().scrutiny().samples(at.who("sue")).orElseThrow().size());
+    assertEquals(1, at.casework().scrutiny().samples(at.user("sue")).orElseThrow().size());
     assertInstanceOf(
         Outcome.KeyReused.class,
         at.casework()
             .scrutiny()
-            .draw(at.who("sue"), new SamplingCommand.DrawSample(YEAR, 2, "2"), keyed));
+            .draw(at.user("sue"), new SamplingCommand.DrawSample(YEAR, 2, "2"), keyed));
   }
 
   @Test
@@ -554,11 +557,11 @@ class AuditSamplerTest {
           at
               .casework()
               .auditTrail()
-              .accessLog(at.who("ann"), otherDrawn.reference(), 1)
+              .accessLog(at.user("ann"), otherDrawn.reference(), 1)
               .orElseThrow()
               .rows()
               .stream()
-              .filter(r -> r.what() == ReadKind.SAMPLE)
+              .filter(r -> r.kind() == ReadKind.SAMPLE)
               .map(r -> r.name())
               .collect(Collectors.toSet()));
     }
@@ -573,7 +576,7 @@ class AuditSamplerTest {
         at.casework()
             .cases()
             .execute(
-                at.who("sue"),
+                at.user("sue"),
                 references(drawn).get(1),
                 new ScrutinyCommand.NoteScrutiny(Note.FINDING, "The letter is missing."),
                 CommandOptions.now()));

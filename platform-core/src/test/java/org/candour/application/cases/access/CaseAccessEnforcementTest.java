@@ -97,7 +97,7 @@ class CaseAccessEnforcementTest {
           db.store(), new ReferenceDataCache(new StubPolicyTextService()), () -> now);
     }
 
-    TenantUser who(String person) {
+    TenantUser user(String person) {
       return new TenantUser(db.here(), new PersonId(person));
     }
 
@@ -109,28 +109,29 @@ class CaseAccessEnforcementTest {
               "police",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
-      return done(casework().cases().refer(who("officer"), referral, CommandOptions.now()))
+      return done(casework().cases().refer(user("officer"), referral, CommandOptions.now()))
           .reference();
     }
 
     boolean hasAccess(String person, String reference) {
-      return casework().cases().view(who(person), reference).isPresent();
+      return casework().cases().view(user(person), reference).isPresent();
     }
 
     Outcome<AccessService.AccessResult> executeAccessCommand(
         String person, String reference, AccessCommand command) {
-      return casework().access().execute(who(person), reference, command, CommandOptions.now());
+      return casework().access().execute(user(person), reference, command, CommandOptions.now());
     }
 
     Outcome<AccessService.RequestAccepted> requestAccess(String person, String reference) {
       return casework()
           .access()
-          .requestAccess(who(person), reference, "A sibling is known to us.", CommandOptions.now());
+          .requestAccess(
+              user(person), reference, "A sibling is known to us.", CommandOptions.now());
     }
 
     List<JournalEvent> journal(String reference) {
-      return casework().cases().view(who("manager"), reference).orElseThrow().history().stream()
-          .map(e -> e.what())
+      return casework().cases().view(user("manager"), reference).orElseThrow().history().stream()
+          .map(e -> e.event())
           .toList();
     }
 
@@ -139,17 +140,17 @@ class CaseAccessEnforcementTest {
       return done(
           casework()
               .meetings()
-              .call(who("manager"), "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
+              .call(user("manager"), "panel", starts, MeetingMode.IN_ROOM, CommandOptions.now()));
     }
 
     Outcome<MeetingView> meets(String person, String meeting, MeetingCommand command) {
       return casework()
           .meetings()
-          .execute(who(person), "panel", meeting, command, CommandOptions.now());
+          .execute(user(person), "panel", meeting, command, CommandOptions.now());
     }
 
     MeetingView meeting(String person, String meeting) {
-      return casework().meetings().view(who(person), "panel", meeting).orElseThrow();
+      return casework().meetings().view(user(person), "panel", meeting).orElseThrow();
     }
   }
 
@@ -169,10 +170,10 @@ class CaseAccessEnforcementTest {
     for (String person : PEOPLE) {
       List<String> open =
           references.stream().filter(r -> at.hasAccess(person, r)).sorted().toList();
-      ListRows.Page<ListRows.CaseRow> listed = at.casework().lists().cases(at.who(person), "", 1);
+      ListRows.Page<ListRows.CaseRow> listed = at.casework().lists().cases(at.user(person), "", 1);
       assertEquals(open, listed.rows().stream().map(r -> r.reference()).sorted().toList(), person);
       assertEquals(open.size(), listed.total(), person);
-      ListRows.Work work = at.casework().lists().work(at.who(person), false, 1);
+      ListRows.Work work = at.casework().lists().work(at.user(person), false, 1);
       assertEquals(open.size(), work.counts().openCases(), person);
       assertTrue(
           open.containsAll(work.due().rows().stream().map(r -> r.reference()).toList()), person);
@@ -191,7 +192,7 @@ class CaseAccessEnforcementTest {
         at.casework()
             .cases()
             .execute(
-                at.who("manager"),
+                at.user("manager"),
                 references.get(0),
                 new AgencyCommand.NameAgencies("review-1", Set.of("icb", "schools")),
                 CommandOptions.now()));
@@ -235,7 +236,7 @@ class CaseAccessEnforcementTest {
     Fixture at = Fixture.staffed(db);
     String reference = at.refer();
     CaseCommand named = new AgencyCommand.NameAgencies("review-1", Set.of("icb"));
-    done(at.casework().cases().execute(at.who("manager"), reference, named, CommandOptions.now()));
+    done(at.casework().cases().execute(at.user("manager"), reference, named, CommandOptions.now()));
     assertFalse(at.hasAccess("clerk", reference));
     db.endAgencyWideAccess(at.now().plusSeconds(3600));
     String id = db.get(tx -> tx.cases().byReference(db.here(), reference)).orElseThrow().id();
@@ -255,15 +256,15 @@ class CaseAccessEnforcementTest {
     Fixture at = Fixture.staffed(db);
     String reference = at.refer();
     for (String asked : List.of(reference, "NORTHSHIRE-1999-0001")) {
-      assertEquals(Optional.empty(), at.casework().cases().view(at.who("head"), asked));
+      assertEquals(Optional.empty(), at.casework().cases().view(at.user("head"), asked));
       assertEquals(
-          Optional.empty(), at.casework().cases().view(at.who("head"), asked, TestStore.NOW));
-      assertEquals(List.of(), at.casework().auditTrail().entries(at.who("head"), asked));
-      assertEquals(Optional.empty(), at.casework().access().view(at.who("head"), asked));
+          Optional.empty(), at.casework().cases().view(at.user("head"), asked, TestStore.NOW));
+      assertEquals(List.of(), at.casework().auditTrail().entries(at.user("head"), asked));
+      assertEquals(Optional.empty(), at.casework().access().view(at.user("head"), asked));
       CaseCommand facts = new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true)));
       assertEquals(
           new Outcome.NotFound<CaseView>("case"),
-          at.casework().cases().execute(at.who("head"), asked, facts, CommandOptions.now()));
+          at.casework().cases().execute(at.user("head"), asked, facts, CommandOptions.now()));
       assertEquals(
           new Outcome.NotFound<AccessService.AccessResult>("case"),
           at.executeAccessCommand("head", asked, conflict("head")));
@@ -279,11 +280,11 @@ class CaseAccessEnforcementTest {
     assertTrue(at.hasAccess("second", reference));
     assertFalse(done(at.executeAccessCommand("second", reference, conflict("second"))).open());
     assertFalse(at.hasAccess("second", reference));
-    assertEquals(List.of(), at.casework().auditTrail().entries(at.who("second"), reference));
-    assertEquals(0, at.casework().lists().work(at.who("second"), false, 1).counts().openCases());
+    assertEquals(List.of(), at.casework().auditTrail().entries(at.user("second"), reference));
+    assertEquals(0, at.casework().lists().work(at.user("second"), false, 1).counts().openCases());
     done(at.executeAccessCommand("manager", reference, conflict("director")));
     assertFalse(at.hasAccess("director", reference));
-    AccessView view = at.casework().access().view(at.who("manager"), reference).orElseThrow();
+    AccessView view = at.casework().access().view(at.user("manager"), reference).orElseThrow();
     assertEquals(
         List.of("second", "director"), view.excluded().stream().map(e -> e.person()).toList());
     assertTrue(view.readers().stream().noneMatch(r -> r.person().equals("second")));
@@ -310,20 +311,20 @@ class CaseAccessEnforcementTest {
     Fixture at = Fixture.staffed(db);
     at.refer();
     compared(at, InclusiveDateRange.yearTo(LocalDate.of(2026, 1, 14)));
-    assertTrue(at.casework().auditTrail().accessLog(at.who("nobody-here"), 1).isEmpty());
+    assertTrue(at.casework().auditTrail().accessLog(at.user("nobody-here"), 1).isEmpty());
     List<ListRows.AccessLogRow> rows =
-        at.casework().auditTrail().accessLog(at.who("manager"), 1).orElseThrow().rows();
+        at.casework().auditTrail().accessLog(at.user("manager"), 1).orElseThrow().rows();
     assertEquals(
         Set.of(ReadKind.COMPARISON, ReadKind.READINGS),
         rows.stream()
             .filter(r -> !r.refused())
-            .map(ListRows.AccessLogRow::what)
+            .map(ListRows.AccessLogRow::kind)
             .collect(Collectors.toSet()));
     assertTrue(
         rows.stream().anyMatch(ListRows.AccessLogRow::refused), "no role in this partnership");
     assertTrue(
-        rows.stream().anyMatch(r -> r.what() == ReadKind.COMPARISON && !r.capacity().isEmpty()));
-    assertTrue(at.casework().auditTrail().accessLog(at.who("head"), 1).isEmpty());
+        rows.stream().anyMatch(r -> r.kind() == ReadKind.COMPARISON && !r.capacity().isEmpty()));
+    assertTrue(at.casework().auditTrail().accessLog(at.user("head"), 1).isEmpty());
   }
 
   @Test
@@ -341,11 +342,11 @@ class CaseAccessEnforcementTest {
         at
             .casework()
             .auditTrail()
-            .accessLog(at.who("manager"), reference, 1)
+            .accessLog(at.user("manager"), reference, 1)
             .orElseThrow()
             .rows()
             .stream()
-            .filter(r -> r.what() == ReadKind.ENTRY)
+            .filter(r -> r.kind() == ReadKind.ENTRY)
             .toList();
     assertEquals(2, tried.size());
     assertTrue(tried.stream().allMatch(ListRows.AccessLogRow::refused));
@@ -353,7 +354,7 @@ class CaseAccessEnforcementTest {
   }
 
   private static int compared(Fixture at, InclusiveDateRange year) {
-    return at.casework().scrutiny().cases(at.who("scrutineer"), year).orElseThrow().cases().size();
+    return at.casework().scrutiny().cases(at.user("scrutineer"), year).orElseThrow().cases().size();
   }
 
   @Test
@@ -366,9 +367,9 @@ class CaseAccessEnforcementTest {
         1,
         at.journal(reference).stream().filter(AccessEvent.AccessAsked.class::isInstance).count(),
         "asked twice, written once");
-    assertEquals(1, at.casework().lists().work(at.who("manager"), false, 1).requests().size());
-    assertEquals(0, at.casework().lists().work(at.who("officer"), false, 1).requests().size());
-    AccessView view = at.casework().access().view(at.who("manager"), reference).orElseThrow();
+    assertEquals(1, at.casework().lists().work(at.user("manager"), false, 1).requests().size());
+    assertEquals(0, at.casework().lists().work(at.user("officer"), false, 1).requests().size());
+    AccessView view = at.casework().access().view(at.user("manager"), reference).orElseThrow();
     assertEquals(Optional.of("A sibling is known to us."), view.waiting().get(0).reason());
     assertFalse(at.hasAccess("head", reference));
     done(
@@ -376,14 +377,14 @@ class CaseAccessEnforcementTest {
             "manager",
             reference,
             new AccessCommand.GiveAccess(new PersonId("head"), LocalDate.of(2026, 1, 16))));
-    assertEquals(0, at.casework().lists().work(at.who("manager"), false, 1).requests().size());
+    assertEquals(0, at.casework().lists().work(at.user("manager"), false, 1).requests().size());
     assertTrue(at.hasAccess("head", reference));
     assertFalse(at.later(Duration.ofDays(3)).hasAccess("head", reference));
     assertInstanceOf(
         Outcome.Refused.class,
         at.casework()
             .access()
-            .requestAccess(at.who("head"), "NORTHSHIRE-1999-0001", " ", CommandOptions.now()));
+            .requestAccess(at.user("head"), "NORTHSHIRE-1999-0001", " ", CommandOptions.now()));
   }
 
   @Test
@@ -401,7 +402,7 @@ class CaseAccessEnforcementTest {
     assertEquals(0, shown(at, "head", id));
     done(at.meets("manager", id, new AgendaCommand.Invite(first, new PersonId("head"))));
     assertEquals(1, shown(at, "head", id));
-    assertEquals(1, at.casework().lists().meetings(at.who("head")).get(0).items());
+    assertEquals(1, at.casework().lists().meetings(at.user("head")).get(0).items());
     assertFalse(at.hasAccess("head", firstReference));
     // the same response as for an unknown item
     assertEquals(
@@ -413,7 +414,7 @@ class CaseAccessEnforcementTest {
     // declaring an interest in the item removes access to its case; the other item stays visible
     done(at.meets("nurse", id, new AgendaCommand.DeclareInterest(first, new PersonId("nurse"))));
     assertEquals(1, shown(at, "nurse", id));
-    assertEquals(1, at.casework().lists().meetings(at.who("nurse")).get(0).items());
+    assertEquals(1, at.casework().lists().meetings(at.user("nurse")).get(0).items());
     assertFalse(at.hasAccess("nurse", firstReference));
     assertTrue(at.hasAccess("nurse", two));
     assertEquals(
@@ -433,7 +434,7 @@ class CaseAccessEnforcementTest {
             .map(i -> i.item())
             .collect(java.util.stream.Collectors.toSet());
     view.history().stream()
-        .map(e -> e.what())
+        .map(e -> e.event())
         .filter(AgendaEvent.ItemListed.class::isInstance)
         .map(AgendaEvent.ItemListed.class::cast)
         .forEach(listed -> assertTrue(items.contains(listed.item())));

@@ -36,7 +36,7 @@ class FamilyTest {
   private record Scenario(RequestedReturnsFixture fixture, TenantUser user, CaseView referred) {
     static Scenario on(TestStore db) {
       RequestedReturnsFixture fixture = RequestedReturnsFixture.referred(db);
-      TenantUser user = RequestedReturnsFixture.who(db, "ann");
+      TenantUser user = RequestedReturnsFixture.user(db, "ann");
       Value yes = new Value.YesNo(true);
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
@@ -101,13 +101,13 @@ class FamilyTest {
             .orElseThrow()
             .history()
             .get(4);
-    assertThat(added.what().answers().values())
+    assertThat(added.event().answers().values())
         .hasSize(6)
         .allMatch(Value.Personal.class::isInstance);
 
     List<ErasureCommand.Erase.Answer> all =
-        added.what().answers().keySet().stream()
-            .map(field -> new ErasureCommand.Erase.Answer(added.place(), field))
+        added.event().answers().keySet().stream()
+            .map(field -> new ErasureCommand.Erase.Answer(added.sequence(), field))
             .toList();
 
     assertThat(

@@ -83,14 +83,14 @@ class AttachedFilesTest {
 
     Outcome<FileView> attach(String person, AttachmentTarget target, IncomingFile sent) {
       try {
-        return files().attach(panel.who(person), target, sent, CommandOptions.now());
+        return files().attach(panel.user(person), target, sent, CommandOptions.now());
       } catch (IOException e) {
         throw new AssertionError(e);
       }
     }
 
     List<FileView> seenBy(String person) {
-      return files().list(panel.who(person), theCase()).map(FilesView::files).orElse(List.of());
+      return files().list(panel.user(person), theCase()).map(FilesView::files).orElse(List.of());
     }
 
     List<String> namesFor(String person) {
@@ -99,7 +99,7 @@ class AttachedFilesTest {
 
     byte[] content(String person, AttachmentTarget target, String file) throws IOException {
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      files().open(panel.who(person), target, file).orElseThrow().writeTo(out);
+      files().open(panel.user(person), target, file).orElseThrow().writeTo(out);
       return out.toByteArray();
     }
 
@@ -141,7 +141,7 @@ class AttachedFilesTest {
   }
 
   private static String message(Outcome<?> outcome) {
-    return ((Outcome.Refused<?>) outcome).reasons().get(0).says();
+    return ((Outcome.Refused<?>) outcome).reasons().get(0).message();
   }
 
   @Test
@@ -203,18 +203,18 @@ class AttachedFilesTest {
     panel.onCase(
         "manager",
         ground.reference(),
-        new CorrectionCommand.Correct(file.place(), "withdrawn", new Value.YesNo(true)));
+        new CorrectionCommand.Correct(file.sequence(), "withdrawn", new Value.YesNo(true)));
     for (String person : List.of("manager", "scrutineer", "officer", "nurse")) {
       boolean named =
           panel
               .casework()
               .cases()
-              .view(panel.who(person), ground.reference())
+              .view(panel.user(person), ground.reference())
               .orElseThrow()
               .history()
               .stream()
-              .flatMap(entry -> entry.what().answers().values().stream())
-              .anyMatch(value -> value.open().words().contains("wrong.pdf"));
+              .flatMap(entry -> entry.event().answers().values().stream())
+              .anyMatch(value -> value.open().displayText().contains("wrong.pdf"));
       assertEquals(!person.equals("nurse"), named, person);
     }
   }
@@ -225,7 +225,7 @@ class AttachedFilesTest {
     FileView first = done(ground.attach("manager", ground.theCase(), sent("a.pdf", pdf(99))));
     IncomingFile newer =
         new IncomingFile(
-            "b.pdf", new ByteArrayInputStream(pdf(300_000)), Optional.of(first.place()));
+            "b.pdf", new ByteArrayInputStream(pdf(300_000)), Optional.of(first.sequence()));
     FileView second = done(ground.attach("manager", ground.theCase(), newer));
     assertEquals(List.of(first.id()), second.earlier().stream().map(FileView::id).toList());
     assertEquals(List.of("b.pdf"), ground.namesFor("manager"));
@@ -234,9 +234,9 @@ class AttachedFilesTest {
         ground
             .files()
             .erase(
-                ground.panel().who("manager"),
+                ground.panel().user("manager"),
                 ground.theCase(),
-                second.place(),
+                second.sequence(),
                 "The family asked.",
                 CommandOptions.now()));
 
@@ -246,7 +246,7 @@ class AttachedFilesTest {
     assertEquals(FileView.State.OPENS, erased.earlier().get(0).state());
     assertEquals(
         Optional.empty(),
-        ground.files().open(ground.panel().who("manager"), ground.theCase(), second.id()));
+        ground.files().open(ground.panel().user("manager"), ground.theCase(), second.id()));
     assertEquals(
         Optional.empty(),
         db.get(tx -> tx.repository(FileRepository.class).chunk(db.here(), second.id(), 0)));
@@ -256,7 +256,7 @@ class AttachedFilesTest {
             .panel()
             .casework()
             .overview()
-            .view(ground.panel().who("manager"), ground.reference())
+            .view(ground.panel().user("manager"), ground.reference())
             .orElseThrow()
             .intact());
   }
@@ -345,7 +345,7 @@ class AttachedFilesTest {
               }
 
               @Override
-              public int read(byte[] into, int at, int most) throws IOException {
+              public int read(byte[] into, int at, int maximum) throws IOException {
                 return read();
               }
             });
@@ -355,7 +355,7 @@ class AttachedFilesTest {
             ground
                 .files()
                 .attach(
-                    ground.panel().who("manager"),
+                    ground.panel().user("manager"),
                     ground.theCase(),
                     new IncomingFile("a.pdf", breaking),
                     CommandOptions.now()));
@@ -378,7 +378,7 @@ class AttachedFilesTest {
     assertEquals(FileView.State.BEING_CHECKED, file.state());
     assertEquals(
         Optional.empty(),
-        unscanned.files().open(ground.panel().who("manager"), ground.theCase(), file.id()));
+        unscanned.files().open(ground.panel().user("manager"), ground.theCase(), file.id()));
     try (FakeClamAvServer server = new FakeClamAvServer()) {
       FileStorageConfig fileStorageConfig =
           new FileStorageConfig(
@@ -408,16 +408,16 @@ class AttachedFilesTest {
     AttachmentTarget meeting = new AttachmentTarget.AtMeeting("panel", decided.meeting());
     FileView file = done(ground.attach("inspector", meeting, sent("minutes.pdf", pdf(99))));
     assertArrayEquals(pdf(99), ground.content("nurse", meeting, file.id()));
-    assertEquals(Optional.empty(), ground.files().list(ground.panel().who("head"), meeting));
-    assertEquals(Optional.empty(), ground.files().list(ground.panel().who("officer"), meeting));
+    assertEquals(Optional.empty(), ground.files().list(ground.panel().user("head"), meeting));
+    assertEquals(Optional.empty(), ground.files().list(ground.panel().user("officer"), meeting));
     FilesView left =
         done(
             ground
                 .files()
                 .erase(
-                    ground.panel().who("manager"),
+                    ground.panel().user("manager"),
                     meeting,
-                    file.place(),
+                    file.sequence(),
                     "It was the wrong one.",
                     CommandOptions.now()));
     assertEquals(FileView.State.ERASED, left.files().get(0).state());
@@ -435,11 +435,11 @@ class AttachedFilesTest {
               file.id());
     }
     assertEquals(
-        "the attached file is corrupt or was changed.", ground.checked().faults().get(0).says());
+        "the attached file is corrupt or was changed.", ground.checked().faults().get(0).message());
   }
 
   private static List<String> search(Fixture ground, String person, String text) {
-    return casework(ground).lists().find(ground.panel().who(person), text, 1).rows().stream()
+    return casework(ground).lists().find(ground.panel().user(person), text, 1).rows().stream()
         .map(ListRows.CaseRow::reference)
         .toList();
   }
@@ -483,9 +483,9 @@ class AttachedFilesTest {
         ground
             .files()
             .erase(
-                ground.panel().who("manager"),
+                ground.panel().user("manager"),
                 ground.theCase(),
-                file.place(),
+                file.sequence(),
                 "Asked for.",
                 CommandOptions.now()));
     assertThat(search(ground, "manager", "oquillfeather")).isEmpty();

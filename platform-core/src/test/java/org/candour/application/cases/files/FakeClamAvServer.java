@@ -51,11 +51,11 @@ public final class FakeClamAvServer implements AutoCloseable {
     for (int length = in.readInt(); length > 0; length = in.readInt()) {
       file.append(new String(in.readNBytes(length), StandardCharsets.ISO_8859_1));
     }
-    String says =
+    String message =
         file.length() > LIMIT
             ? "Heuristics.Limits.Exceeded.MaxFileSize FOUND"
             : file.indexOf(HARMFUL) < 0 ? "OK" : "Own-Test FOUND";
-    out.write(("stream: " + says + "\0").getBytes(StandardCharsets.US_ASCII));
+    out.write(("stream: " + message + "\0").getBytes(StandardCharsets.US_ASCII));
   }
 
   @Override

@@ -57,7 +57,7 @@ class LettersTest {
       DecidedCase decidedCase, String person, LetterKind kind, String agency) {
     return casework(decidedCase.at())
         .letters()
-        .write(decidedCase.at().who(person), decidedCase.reference(), "review-1", kind, agency)
+        .write(decidedCase.at().user(person), decidedCase.reference(), "review-1", kind, agency)
         .map(GeneratedPaper::toString);
   }
 
@@ -95,12 +95,13 @@ class LettersTest {
     GeneratedPaper letter =
         at.casework()
             .letters()
-            .write(at.who("manager"), at.decided().reference(), "review-1", LetterKind.NATIONAL, "")
+            .write(
+                at.user("manager"), at.decided().reference(), "review-1", LetterKind.NATIONAL, "")
             .orElseThrow();
 
     assertThat(String.join("\n", letter.addressBlock()))
         .contains("panel@example.org", "Your reference: A fall.");
-    assertThat(letter.says()).hasSize(4).last().asString().contains("director");
+    assertThat(letter.passages()).hasSize(4).last().asString().contains("director");
     assertThat(letter.marking()).doesNotContain("DRAFT");
   }
 
@@ -128,7 +129,7 @@ class LettersTest {
             kind ->
                 casework(on.at())
                     .letters()
-                    .write(on.at().who("manager"), on.reference(), "review-1", kind, "police")
+                    .write(on.at().user("manager"), on.reference(), "review-1", kind, "police")
                     .orElseThrow()
                     .fileName())
         .doesNotHaveDuplicates()
@@ -146,13 +147,13 @@ class LettersTest {
             Map.of("summary", new Value.Text("A fall.")));
     String reference =
         PanelFixture.done(
-                at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+                at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
             .reference();
 
     GeneratedPaper letter =
         at.casework()
             .letters()
-            .write(at.who("manager"), reference, "review-1", LetterKind.AGENCY, "police")
+            .write(at.user("manager"), reference, "review-1", LetterKind.AGENCY, "police")
             .orElseThrow();
 
     assertThat(letter.toString()).contains("Return what you hold", "secure your records");
@@ -171,7 +172,7 @@ class LettersTest {
         db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
             .anyMatch(
                 read ->
-                    read.what() == ReadKind.PAPER
+                    read.kind() == ReadKind.PAPER
                         && read.part().equals("Letter to the referrer")
                         && read.person().value().equals("nurse")));
   }
@@ -185,7 +186,7 @@ class LettersTest {
         plain
             .letters()
             .write(
-                decidedCase.at().who("manager"),
+                decidedCase.at().user("manager"),
                 decidedCase.reference(),
                 "review-1",
                 LetterKind.NATIONAL,
@@ -193,7 +194,7 @@ class LettersTest {
     assertTrue(
         plain
             .letters()
-            .of(decidedCase.at().who("manager"), decidedCase.reference())
+            .of(decidedCase.at().user("manager"), decidedCase.reference())
             .orElseThrow()
             .to()
             .stream()

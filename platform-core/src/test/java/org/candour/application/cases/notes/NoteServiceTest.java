@@ -50,7 +50,7 @@ class NoteServiceTest {
     return at
         .casework()
         .notes()
-        .list(RequestedReturnsFixture.who(at.db(), person), at.reference())
+        .list(RequestedReturnsFixture.user(at.db(), person), at.reference())
         .stream()
         .flatMap(List::stream)
         .map(PrivateNote::text)
@@ -59,7 +59,7 @@ class NoteServiceTest {
 
   private static boolean saves(
       RequestedReturnsFixture at, String id, String text, Optional<LocalDate> by, boolean done) {
-    TenantUser ann = RequestedReturnsFixture.who(at.db(), "ann");
+    TenantUser ann = RequestedReturnsFixture.user(at.db(), "ann");
     return at.casework().notes().save(ann, at.reference(), id, text, by, done).isPresent();
   }
 
@@ -71,7 +71,7 @@ class NoteServiceTest {
     assertTrue(saves(at, "b", "Ask Sam.", Optional.empty(), false));
     assertEquals(List.of("Ring the school.", "Ask Sam."), texts(at, "ann"));
     assertEquals(List.of(), texts(at, "ben"));
-    assertEquals(List.of(), at.casework().notes().tasks(RequestedReturnsFixture.who(db, "ben")));
+    assertEquals(List.of(), at.casework().notes().tasks(RequestedReturnsFixture.user(db, "ben")));
     assertEquals(entries, at.seen().history().size());
     assertTrue(saves(at, "b", "", Optional.empty(), false));
     assertEquals(List.of("Ring the school."), texts(at, "ann"));
@@ -82,7 +82,7 @@ class NoteServiceTest {
   void are_on_the_list_of_work_until_they_are_done_and_in_no_spreadsheet(TestStore db)
       throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     saves(at, "a", "Later.", Optional.of(TUESDAY.plusDays(1)), false);
     saves(at, "b", "First.", Optional.of(TUESDAY), false);
     saves(at, "c", "No task.", Optional.empty(), false);
@@ -107,7 +107,7 @@ class NoteServiceTest {
   void are_hidden_once_the_author_loses_access_to_the_case(TestStore db) {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     saves(at, "a", "Ring the school.", Optional.of(TUESDAY), false);
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     RequestedReturnsFixture.done(
         at.casework()
             .access()
@@ -180,7 +180,7 @@ class NoteServiceTest {
         at.casework()
             .erasure()
             .erase(
-                RequestedReturnsFixture.who(db, "ben"),
+                RequestedReturnsFixture.user(db, "ben"),
                 new ErasureScope.Case(at.reference()),
                 all,
                 CommandOptions.now()));

@@ -28,7 +28,7 @@ class SharedNoteServiceTest {
         .casework()
         .sharedNotes()
         .add(
-            on.at().who(person),
+            on.at().user(person),
             on.reference(),
             new NoteCommand.AddCaseNote(text),
             CommandOptions.now());
@@ -36,7 +36,7 @@ class SharedNoteServiceTest {
 
   private static List<String> notes(DecidedCase on, String person) {
     return SharedNote.in(
-            on.at().casework().cases().view(on.at().who(person), on.reference()).orElseThrow())
+            on.at().casework().cases().view(on.at().user(person), on.reference()).orElseThrow())
         .stream()
         .map(SharedNote::text)
         .toList();
@@ -57,15 +57,15 @@ class SharedNoteServiceTest {
   void needs_text_and_can_be_corrected_and_withdrawn(TestStore db) {
     DecidedCase on = DecidedCase.on(db);
     assertThat(add(on, "manager", " ")).isInstanceOf(Outcome.Refused.class);
-    long place =
-        SharedNote.in(PanelFixture.done(add(on, "nurse", "Monday."))).get(0).entry().place();
+    long sequence =
+        SharedNote.in(PanelFixture.done(add(on, "nurse", "Monday."))).get(0).entry().sequence();
 
     on.at()
         .onCase(
             "nurse",
             on.reference(),
             new CorrectionCommand.Correct(
-                place, NoteEvent.CaseNoteAdded.TEXT, new Value.Text("Tuesday.")));
+                sequence, NoteEvent.CaseNoteAdded.TEXT, new Value.Text("Tuesday.")));
     assertThat(notes(on, "manager")).containsExactly("Tuesday.");
 
     on.at()
@@ -73,7 +73,7 @@ class SharedNoteServiceTest {
             "manager",
             on.reference(),
             new CorrectionCommand.Correct(
-                place, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
+                sequence, CorrectionEvent.Corrected.WITHDRAWN, new Value.YesNo(true)));
     assertThat(notes(on, "manager")).isEmpty();
   }
 }

@@ -207,7 +207,7 @@ class ChronologyTargetTest {
   }
 
   private static List<String> events(Value.Rows rows) {
-    return rows.rows().stream().map(row -> row.get(Chronology.EVENT).words()).toList();
+    return rows.rows().stream().map(row -> row.get(Chronology.EVENT).displayText()).toList();
   }
 
   @Test

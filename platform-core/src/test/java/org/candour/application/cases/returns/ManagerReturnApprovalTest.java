@@ -53,7 +53,7 @@ class ManagerReturnApprovalTest {
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
       String reference =
-          done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+          done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
               .reference();
       Fixture asked = new Fixture(db, casework, reference);
       asked.unit(
@@ -65,7 +65,7 @@ class ManagerReturnApprovalTest {
             casework
                 .access()
                 .execute(
-                    asked.who("manager"),
+                    asked.user("manager"),
                     reference,
                     new AccessCommand.TakePart(new PersonId(person), "police", false),
                     CommandOptions.now()));
@@ -83,15 +83,15 @@ class ManagerReturnApprovalTest {
     }
 
     private void unit(CaseCommand command) {
-      done(casework.cases().execute(who("manager"), reference, command, CommandOptions.now()));
+      done(casework.cases().execute(user("manager"), reference, command, CommandOptions.now()));
     }
 
-    TenantUser who(String person) {
+    TenantUser user(String person) {
       return new TenantUser(db.here(), new PersonId(person));
     }
 
     Outcome<ReturnLocator> execute(String person, ReturnCommand command) {
-      return casework.returns().execute(who(person), reference, command, CommandOptions.now());
+      return casework.returns().execute(user(person), reference, command, CommandOptions.now());
     }
 
     Outcome<ReturnLocator> requestApproval(String person, String manager) {
@@ -121,20 +121,20 @@ class ManagerReturnApprovalTest {
     ReturnView seenBy(String person) {
       return casework
           .returns()
-          .view(who(person), new ReturnLocator(reference, "review-1", "returns", "police"))
+          .view(user(person), new ReturnLocator(reference, "review-1", "returns", "police"))
           .orElseThrow();
     }
 
     List<String> workOf(String person) {
-      return casework.returns().pendingApprovals(who(person)).stream()
-          .map(PendingReturnApproval::says)
+      return casework.returns().pendingApprovals(user(person)).stream()
+          .map(PendingReturnApproval::message)
           .toList();
     }
   }
 
   private static List<String> refusals(Outcome<?> outcome) {
     return ((Outcome.Refused<?>) assertInstanceOf(Outcome.Refused.class, outcome))
-        .reasons().stream().map(Reason::says).toList();
+        .reasons().stream().map(Reason::message).toList();
   }
 
   @Test

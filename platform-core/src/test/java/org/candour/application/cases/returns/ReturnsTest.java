@@ -72,7 +72,10 @@ class ReturnsTest {
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
       String reference =
-          done(panel.casework().cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+          done(panel
+                  .casework()
+                  .cases()
+                  .refer(panel.user("officer"), referral, CommandOptions.now()))
               .reference();
       panel.onCase(
           "manager",
@@ -93,9 +96,9 @@ class ReturnsTest {
               .casework()
               .access()
               .execute(
-                  panel.who("manager"),
+                  panel.user("manager"),
                   reference,
-                  new AccessCommand.TakePart(panel.who(person).person(), "police", contact),
+                  new AccessCommand.TakePart(panel.user(person).person(), "police", contact),
                   CommandOptions.now()));
     }
 
@@ -103,12 +106,12 @@ class ReturnsTest {
       return panel
           .casework()
           .erasure()
-          .preview(panel.who("manager"), new ErasureScope.Case(reference), command)
+          .preview(panel.user("manager"), new ErasureScope.Case(reference), command)
           .orElseThrow();
     }
 
     Optional<ReturnView> seenBy(String person) {
-      return panel.casework().returns().view(panel.who(person), at());
+      return panel.casework().returns().view(panel.user(person), at());
     }
 
     private ReturnLocator at() {
@@ -119,7 +122,7 @@ class ReturnsTest {
       return panel
           .casework()
           .returns()
-          .execute(panel.who(person), reference, command, CommandOptions.now());
+          .execute(panel.user(person), reference, command, CommandOptions.now());
     }
 
     Outcome<ReturnLocator> writes(String person, String text, int seen) {
@@ -151,7 +154,9 @@ class ReturnsTest {
     }
 
     List<String> textsFor(String person) {
-      return seenBy(person).orElseThrow().answers().values().stream().map(Value::words).toList();
+      return seenBy(person).orElseThrow().answers().values().stream()
+          .map(Value::displayText)
+          .toList();
     }
   }
 
@@ -201,14 +206,14 @@ class ReturnsTest {
     Instant sent = asked.panel().casework().now();
     done(asked.withdraws("officer"));
     for (String person : List.of("officer", "manager", "nurse")) {
-      TenantUser user = asked.panel().who(person);
+      TenantUser user = asked.panel().user(person);
       var cases = asked.panel().casework().cases();
       for (Optional<CaseView> view :
           List.of(cases.view(user, asked.reference()), cases.view(user, asked.reference(), sent))) {
         boolean read =
             view.orElseThrow().history().stream()
-                .flatMap(entry -> entry.what().answers().values().stream())
-                .anyMatch(value -> value.open().words().contains("Called out"));
+                .flatMap(entry -> entry.event().answers().values().stream())
+                .anyMatch(value -> value.open().displayText().contains("Called out"));
         assertEquals(!person.equals("nurse"), read, person);
       }
       int found = asked.panel().casework().lists().find(user, "Called out twice", 1).rows().size();
@@ -226,13 +231,13 @@ class ReturnsTest {
             .panel()
             .casework()
             .cases()
-            .view(asked.panel().who("nurse"), asked.reference(), ReadKind.HISTORY)
+            .view(asked.panel().user("nurse"), asked.reference(), ReadKind.HISTORY)
             .isPresent());
     assertTrue(asked.seenBy("officer").orElseThrow().sent().orElseThrow().read().isPresent());
     assertInstanceOf(Outcome.Refused.class, asked.withdraws("officer"));
     CaseCommand fromHistory =
         new CorrectionCommand.Correct(
-            asked.seenBy("officer").orElseThrow().sent().orElseThrow().place(),
+            asked.seenBy("officer").orElseThrow().sent().orElseThrow().sequence(),
             CorrectionEvent.Corrected.WITHDRAWN,
             new Value.YesNo(true));
     assertThat(
@@ -241,7 +246,7 @@ class ReturnsTest {
                 .casework()
                 .cases()
                 .execute(
-                    asked.panel().who("officer"),
+                    asked.panel().user("officer"),
                     asked.reference(),
                     fromHistory,
                     CommandOptions.now())
@@ -334,12 +339,12 @@ class ReturnsTest {
         new IncomingFile(
             "Quill.txt", new ByteArrayInputStream("A note.".getBytes(StandardCharsets.UTF_8)));
     String fileId =
-        done(files.attach(panel.who("officer"), target, file, CommandOptions.now())).id();
+        done(files.attach(panel.user("officer"), target, file, CommandOptions.now())).id();
     ErasureService erasure = panel.casework().erasure();
     ErasureScope scope = new ErasureScope.Case(asked.reference());
-    TenantUser unit = panel.who("manager");
+    TenantUser unit = panel.user("manager");
 
-    assertThat(erasure.list(panel.who("officer"), scope)).isEmpty();
+    assertThat(erasure.list(panel.user("officer"), scope)).isEmpty();
     StoredData stored = erasure.list(unit, scope).orElseThrow();
     assertThat(stored.toString()).doesNotContain("Quill");
     Set<String> hidden =
@@ -349,7 +354,7 @@ class ReturnsTest {
             .collect(Collectors.toSet());
     assertThat(hidden).hasSize(2);
     ErasureCommand.EraseItems erase = new ErasureCommand.EraseItems(hidden, "Wrong family.");
-    assertThat(erasure.erase(panel.who("officer"), scope, erase, CommandOptions.now()))
+    assertThat(erasure.erase(panel.user("officer"), scope, erase, CommandOptions.now()))
         .isInstanceOf(Outcome.NotFound.class);
 
     RetainedRecordId record = new RetainedRecordId.Case(asked.reference());
@@ -375,7 +380,7 @@ class ReturnsTest {
         .extracting(StoredData.Item::id)
         .doesNotContainAnyElementsOf(hidden);
     assertThat(asked.textsFor("officer")).containsExactly(Redactor.MARKER);
-    assertThat(files.open(panel.who("officer"), target, fileId)).isEmpty();
+    assertThat(files.open(panel.user("officer"), target, fileId)).isEmpty();
   }
 
   @Test
@@ -396,7 +401,7 @@ class ReturnsTest {
             .casework()
             .cases()
             .execute(
-                asked.panel().who("manager"), asked.reference(), earlier, CommandOptions.now());
+                asked.panel().user("manager"), asked.reference(), earlier, CommandOptions.now());
     assertInstanceOf(Outcome.Refused.class, bare, "a reason is asked for");
     done(
         asked
@@ -404,7 +409,7 @@ class ReturnsTest {
             .casework()
             .cases()
             .execute(
-                asked.panel().who("manager"),
+                asked.panel().user("manager"),
                 asked.reference(),
                 earlier,
                 new CommandOptions(
@@ -420,10 +425,10 @@ class ReturnsTest {
             .status()
             .due()
             .get(0)
-            .says()
+            .message()
             .startsWith(
                 "Different deadline for this agency: "
                     + LondonTime.format(before.day().orElseThrow().minusDays(1))));
-    assertEquals(Optional.of("Look at March first."), after.words());
+    assertEquals(Optional.of("Look at March first."), after.text());
   }
 }

@@ -61,7 +61,7 @@ class CellDateParserTest {
     assertThat(
             String.join(
                     " ",
-                    date.value().words(),
+                    date.value().displayText(),
                     date.time().map(Object::toString).orElse("") + date.qualifier())
                 .strip())
         .isEqualTo(meaning);

@@ -134,7 +134,7 @@ class CachedAnswersTest {
   }
 
   private static void passNextDeadline(CachedCaseFixture fixture, Casework node) {
-    CaseView view = node.cases().view(fixture.who("manager"), fixture.reference).orElseThrow();
+    CaseView view = node.cases().view(fixture.user("manager"), fixture.reference).orElseThrow();
     Instant deadline =
         view.assessment().open().stream()
             .flatMap(due -> due.dueBefore().stream())
@@ -179,7 +179,7 @@ class CachedAnswersTest {
     assertThatThrownBy(
             () ->
                 failing.execute(
-                    fixture.who("manager"),
+                    fixture.user("manager"),
                     fixture.reference,
                     fixture.action("Never agreed."),
                     CommandOptions.now()))

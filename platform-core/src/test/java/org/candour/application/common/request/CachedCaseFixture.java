@@ -67,7 +67,7 @@ final class CachedCaseFixture {
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
     reference =
-        done(first.cases().refer(who("manager"), referral, CommandOptions.now())).reference();
+        done(first.cases().refer(user("manager"), referral, CommandOptions.now())).reference();
     execute(first, action("Ring on the same day."));
   }
 
@@ -103,7 +103,7 @@ final class CachedCaseFixture {
     return node.cases().queries().cache().assessments().statistics();
   }
 
-  TenantUser who(String person) {
+  TenantUser user(String person) {
     return new TenantUser(db.here(), new PersonId(person));
   }
 
@@ -121,7 +121,7 @@ final class CachedCaseFixture {
         List.of(
             new PersonCommand.NamePerson(new PersonId(person), person + " " + agency),
             appointment(person, agency, holding))) {
-      done(node.people().execute(who("manager"), command, CommandOptions.now()));
+      done(node.people().execute(user("manager"), command, CommandOptions.now()));
     }
   }
 
@@ -137,17 +137,17 @@ final class CachedCaseFixture {
   }
 
   CaseView execute(Casework node, CaseCommand command) {
-    return done(node.cases().execute(who("manager"), reference, command, CommandOptions.now()));
+    return done(node.cases().execute(user("manager"), reference, command, CommandOptions.now()));
   }
 
   void changeAccess(Casework node, AccessCommand command) {
-    done(node.access().execute(who("manager"), reference, command, CommandOptions.now()));
+    done(node.access().execute(user("manager"), reference, command, CommandOptions.now()));
   }
 
   /** Erases the oldest personal value that is left. */
   void erase(Casework node) {
     ErasureCommand.Erase.Answer oldest =
-        node.cases().view(who("manager"), reference).orElseThrow().history().stream()
+        node.cases().view(user("manager"), reference).orElseThrow().history().stream()
             .flatMap(entry -> RetentionStatus.personal(entry).stream())
             .map(value -> new ErasureCommand.Erase.Answer(value.place(), value.field()))
             .findFirst()
@@ -157,7 +157,7 @@ final class CachedCaseFixture {
 
   /** Returns the case, the case list and the actions as a person sees them. */
   List<Object> answers(Casework node, String person) {
-    TenantUser user = who(person);
+    TenantUser user = user(person);
     return List.of(
         node.cases()
             .view(user, reference)

@@ -32,7 +32,7 @@ class CachedRequestsTest {
   void a_members_repeated_case_lists_and_home_page_need_no_assessment(TestStore db) {
     CachedCaseFixture fixture = new CachedCaseFixture(db);
     Casework node = fixture.second;
-    TenantUser member = fixture.who("nurse");
+    TenantUser member = fixture.user("nurse");
     Runnable reads =
         () -> {
           assertThat(node.lists().cases(member, "", 1).rows()).hasSize(1);
@@ -73,7 +73,7 @@ class CachedRequestsTest {
                         fixture
                             .first
                             .overview()
-                            .view(fixture.who("manager"), fixture.reference)
+                            .view(fixture.user("manager"), fixture.reference)
                             .orElseThrow()
                             .intact())
                     .isTrue();

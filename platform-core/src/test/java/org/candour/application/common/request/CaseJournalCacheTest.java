@@ -74,7 +74,7 @@ class CaseJournalCacheTest {
 
   private static List<Value> texts(Casework node, TenantUser user, String reference) {
     return node.cases().view(user, reference).orElseThrow().history().stream()
-        .flatMap(entry -> entry.what().answers().values().stream())
+        .flatMap(entry -> entry.event().answers().values().stream())
         .filter(Value.Personal.class::isInstance)
         .map(Value::open)
         .toList();

@@ -51,7 +51,7 @@ class SharedJournalCacheTest {
         at.casework()
             .people()
             .execute(
-                at.who("manager"),
+                at.user("manager"),
                 new PersonCommand.NamePerson(new PersonId(person), name),
                 CommandOptions.now()));
   }
@@ -73,7 +73,7 @@ class SharedJournalCacheTest {
   private static List<Value> names(QueryRunner node, PanelFixture at) {
     return node
         .read(
-            at.who("manager"),
+            at.user("manager"),
             request -> List.copyOf(PartnershipJournal.of(request).roster().names().values()))
         .orElseThrow()
         .stream()
@@ -121,7 +121,7 @@ class SharedJournalCacheTest {
     return new StoredEntry(
         last.subject(),
         last.subjectKind(),
-        last.place() + 1,
+        last.sequence() + 1,
         last.kind(),
         last.format(),
         last.happenedFrom(),

@@ -59,13 +59,13 @@ class MinutesTest {
     }
 
     Optional<MinutesView> seenBy(String person, Optional<Integer> version) {
-      return at.casework().minutes().view(at.who(person), "panel", decided.meeting(), version);
+      return at.casework().minutes().view(at.user(person), "panel", decided.meeting(), version);
     }
 
     Outcome<MinutesView> by(String person, MinutesCommand command) {
       return at.casework()
           .minutes()
-          .execute(at.who(person), "panel", decided.meeting(), command, CommandOptions.now());
+          .execute(at.user(person), "panel", decided.meeting(), command, CommandOptions.now());
     }
 
     MinutesView writes(String text) {
@@ -78,24 +78,25 @@ class MinutesTest {
     }
 
     Outcome<MinutesView> answers(String person, boolean confirms, String reason) {
-      long place = at.db().get(tx -> tx.journals().of(at.db().here(), Ids.ofBody("panel"))).size();
-      return by(person, new MinutesCommand.AnswerMinutes(place, confirms, reason));
+      long sequence =
+          at.db().get(tx -> tx.journals().of(at.db().here(), Ids.ofBody("panel"))).size();
+      return by(person, new MinutesCommand.AnswerMinutes(sequence, confirms, reason));
     }
 
     List<String> waitingFor(String person) {
-      return at.casework().minutes().waiting(at.who(person)).stream()
+      return at.casework().minutes().waiting(at.user(person)).stream()
           .map(waiting -> waiting.bodyName() + (waiting.back() ? " came back" : " to confirm"))
           .toList();
     }
   }
 
   private static String text(MinutesView view) {
-    return MinutesPaper.of(view).says().toString();
+    return MinutesPaper.of(view).passages().toString();
   }
 
   private static List<String> refused(Outcome<MinutesView> outcome) {
     Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
-    return refused.reasons().stream().map(Reason::says).toList();
+    return refused.reasons().stream().map(Reason::message).toList();
   }
 
   @Test
@@ -103,7 +104,7 @@ class MinutesTest {
     Fixture held = Fixture.on(db);
     MinutesView draft = held.seenBy("manager");
     assertEquals(State.DRAFT, draft.state());
-    String says = text(draft);
+    String message = text(draft);
     for (String expectedText :
         List.of(
             "director",
@@ -112,7 +113,7 @@ class MinutesTest {
             "3 for, 0 against",
             "It was serious.",
             "To be confirmed")) {
-      assertTrue(says.contains(expectedText), () -> expectedText + " in " + says);
+      assertTrue(message.contains(expectedText), () -> expectedText + " in " + message);
     }
     assertEquals(State.NONE, held.seenBy("nurse").state());
     assertEquals(Optional.empty(), held.seenBy("nurse", Optional.of(1)));
@@ -171,7 +172,7 @@ class MinutesTest {
     MinutesView.Sending sent = read.sent().orElseThrow();
     assertEquals(
         db.get(tx -> tx.journals().of(db.here(), Ids.ofBody("panel"))).stream()
-            .filter(entry -> entry.place() == sent.place())
+            .filter(entry -> entry.sequence() == sent.sequence())
             .map(entry -> entry.hash().hex())
             .findFirst()
             .orElseThrow(),
@@ -190,19 +191,19 @@ class MinutesTest {
         () ->
             casework
                 .cases()
-                .view(held.at().who("manager"), held.decided().reference())
+                .view(held.at().user("manager"), held.decided().reference())
                 .flatMap(view -> view.assessment().review("review-1"))
                 .flatMap(review -> review.step("minuted"))
                 .orElseThrow()
                 .state();
-    long sent = held.sends().sent().orElseThrow().place();
+    long sent = held.sends().sent().orElseThrow().sequence();
     assertEquals(StepStatus.State.OPEN, duty.get());
 
     done(
         casework
             .minutes()
             .execute(
-                held.at().who("director"),
+                held.at().user("director"),
                 "panel",
                 held.decided().meeting(),
                 new MinutesCommand.AnswerMinutes(sent, true, ""),
@@ -222,7 +223,7 @@ class MinutesTest {
     new DecidedCase(later.at(), held.decided().reference(), held.decided().meeting())
         .correctAttendance(50, AttendanceClass.IN_ATTENDANCE, MeetingMode.REMOTE);
     MinutesPart who = later.seenBy("nurse").part("attendance").orElseThrow();
-    assertFalse(who.says().toString().contains("online"));
+    assertFalse(who.passages().toString().contains("online"));
     assertTrue(who.now().toString().contains("In attendance, online"), () -> who.toString());
 
     MinutesPart other = later.seenBy("manager").part(OTHER).orElseThrow();
@@ -261,7 +262,7 @@ class MinutesTest {
             .casework()
             .access()
             .execute(
-                held.at().who("director"),
+                held.at().user("director"),
                 held.decided().reference(),
                 new AccessCommand.DeclareConflict(new PersonId("director"), "A friend."),
                 CommandOptions.now()));
@@ -286,7 +287,7 @@ class MinutesTest {
             .casework()
             .access()
             .execute(
-                held.at().who("nurse"),
+                held.at().user("nurse"),
                 held.decided().reference(),
                 new AccessCommand.DeclareConflict(new PersonId("nurse"), "A friend."),
                 CommandOptions.now()));
@@ -303,13 +304,13 @@ class MinutesTest {
     held.writes("Alex was named.");
     MinutesView sent = held.sends();
     done(held.answers("director", true, ""));
-    long place = sent.sent().orElseThrow().place();
+    long sequence = sent.sent().orElseThrow().sequence();
     held.at()
         .execute(
             held.decided().meeting(),
             CommandOptions.now(),
             new ErasureCommand.Erase(
-                List.of(new ErasureCommand.Erase.Answer(place, OTHER)), "It named a child."));
+                List.of(new ErasureCommand.Erase.Answer(sequence, OTHER)), "It named a child."));
     assertEquals("Erased", held.seenBy("nurse").part(OTHER).orElseThrow().text());
     assertFalse(
         held.seenBy("manager", Optional.of(2)).orElseThrow().toString().contains("Alex"),
@@ -317,10 +318,10 @@ class MinutesTest {
 
     long decision =
         held.decided().now().history().stream()
-            .filter(entry -> entry.what().answers().containsKey("reasons"))
+            .filter(entry -> entry.event().answers().containsKey("reasons"))
             .findFirst()
             .orElseThrow()
-            .place();
+            .sequence();
     held.at()
         .onCase(
             "manager",

@@ -77,7 +77,7 @@ class MeetingPreparationTest {
       cache = new ReferenceDataCache(new StubPolicyTextService(framework));
       casework = new Casework(db.store(), cache, panel::now);
       packs = new PackService(db.store(), cache, panel::now, STORAGE, new PackWorkTrigger());
-      manager = panel.who("manager");
+      manager = panel.user("manager");
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
               "rapid",
@@ -85,7 +85,7 @@ class MeetingPreparationTest {
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("Alex fell.")));
       reference =
-          done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+          done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
               .reference();
       MeetingView booked =
           done(
@@ -209,7 +209,7 @@ class MeetingPreparationTest {
     done(at.record("request"));
     assertThat(at.send(at.manager)).isInstanceOf(Outcome.Refused.class);
     at.createPack();
-    assertThat(at.send(at.panel.who("director"))).isInstanceOf(Outcome.NotFound.class);
+    assertThat(at.send(at.panel.user("director"))).isInstanceOf(Outcome.NotFound.class);
     at.cancel();
     assertThat(at.send(at.manager)).isInstanceOf(Outcome.Refused.class);
     assertThat(at.emailsAboutPapers()).isEmpty();
@@ -260,7 +260,7 @@ class MeetingPreparationTest {
         at.casework
             .cases()
             .execute(
-                at.panel.who("officer"),
+                at.panel.user("officer"),
                 at.reference,
                 new ProgressCommand.DoStep(
                     "review-1",
@@ -299,12 +299,12 @@ class MeetingPreparationTest {
     Function<TenantUser, MeetingView> view =
         user -> at.casework.meetings().view(user, "panel", at.meeting.meeting()).orElseThrow();
     assertThat(view.apply(at.manager).undeclaredCases(nurse)).containsExactly(at.reference);
-    assertThat(view.apply(at.panel.who("officer")).undeclaredCases(nurse)).isEmpty();
+    assertThat(view.apply(at.panel.user("officer")).undeclaredCases(nurse)).isEmpty();
     done(
         at.casework
             .access()
             .execute(
-                at.panel.who("nurse"),
+                at.panel.user("nurse"),
                 at.reference,
                 new AccessCommand.Declare(nurse, Set.of("no-conflict")),
                 CommandOptions.now()));

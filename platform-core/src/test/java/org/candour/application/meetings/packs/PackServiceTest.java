@@ -103,9 +103,9 @@ class PackServiceTest {
               .casework()
               .access()
               .execute(
-                  panel.who("manager"),
+                  panel.user("manager"),
                   reference,
-                  new AccessCommand.TakePart(panel.who("clerk").person(), "council", true),
+                  new AccessCommand.TakePart(panel.user("clerk").person(), "council", true),
                   CommandOptions.now()));
       return new Fixture(panel, reference, new PackTarget.OfReview(reference, "review-1"));
     }
@@ -117,18 +117,18 @@ class PackServiceTest {
 
     /** A request can be made only by a person without access, so the contact is removed first. */
     void grantsAccess(String name) {
-      PersonId person = panel.who(name).person();
+      PersonId person = panel.user(name).person();
       AccessService access = panel.casework().access();
       done(
           access.execute(
-              panel.who("manager"),
+              panel.user("manager"),
               reference,
               new AccessCommand.EndPart(person, "council"),
               CommandOptions.now()));
-      done(access.requestAccess(panel.who(name), reference, "An audit.", CommandOptions.now()));
+      done(access.requestAccess(panel.user(name), reference, "An audit.", CommandOptions.now()));
       done(
           access.execute(
-              panel.who("manager"),
+              panel.user("manager"),
               reference,
               new AccessCommand.GiveAccess(person, LondonTime.dayOf(panel.now()).plusDays(7)),
               CommandOptions.now()));
@@ -155,13 +155,13 @@ class PackServiceTest {
     }
 
     PackListView makes() {
-      PackListView view = done(service().make(panel.who("manager"), of));
+      PackListView view = done(service().make(panel.user("manager"), of));
       runBackgroundWork();
       return view;
     }
 
     PackView seenBy(String person, int number) {
-      return service().view(panel.who(person), of, number).orElseThrow();
+      return service().view(panel.user(person), of, number).orElseThrow();
     }
 
     Part part(String person, String title) {
@@ -172,12 +172,12 @@ class PackServiceTest {
     }
 
     byte[] file(String person, int number) throws IOException {
-      if (service().open(panel.who(person), of, number).isEmpty()) {
-        service().requestPdf(panel.who(person), of, number);
+      if (service().open(panel.user(person), of, number).isEmpty()) {
+        service().requestPdf(panel.user(person), of, number);
         runBackgroundWork();
       }
       ByteArrayOutputStream out = new ByteArrayOutputStream();
-      service().open(panel.who(person), of, number).orElseThrow().content().writeTo(out);
+      service().open(panel.user(person), of, number).orElseThrow().content().writeTo(out);
       return out.toByteArray();
     }
 
@@ -211,7 +211,7 @@ class PackServiceTest {
                   panel::now,
                   VAULT)
               .attach(
-                  panel.who("manager"),
+                  panel.user("manager"),
                   new AttachmentTarget.InCase(reference),
                   new IncomingFile(name, new ByteArrayInputStream(out.toByteArray())),
                   CommandOptions.now()));
@@ -300,7 +300,7 @@ class PackServiceTest {
     Fixture ground = Fixture.on(db);
     ground.makes();
     assertTrue(
-        ground.service().view(ground.panel().who("clerk"), ground.of(), 1).isEmpty(),
+        ground.service().view(ground.panel().user("clerk"), ground.of(), 1).isEmpty(),
         "an agency contact reads no pack");
     ground.grantsAccess("clerk");
     Part returned = ground.part("manager", "Return what you hold");
@@ -321,13 +321,13 @@ class PackServiceTest {
     Fixture ground = Fixture.on(db);
     ground.panel().holds("head", "schools");
     ground.makes();
-    assertTrue(ground.service().list(ground.panel().who("head"), ground.of()).isEmpty());
-    assertTrue(ground.service().view(ground.panel().who("head"), ground.of(), 1).isEmpty());
-    assertTrue(ground.service().open(ground.panel().who("head"), ground.of(), 1).isEmpty());
+    assertTrue(ground.service().list(ground.panel().user("head"), ground.of()).isEmpty());
+    assertTrue(ground.service().view(ground.panel().user("head"), ground.of(), 1).isEmpty());
+    assertTrue(ground.service().open(ground.panel().user("head"), ground.of(), 1).isEmpty());
     assertInstanceOf(
-        Outcome.NotFound.class, ground.service().make(ground.panel().who("head"), ground.of()));
+        Outcome.NotFound.class, ground.service().make(ground.panel().user("head"), ground.of()));
     assertInstanceOf(
-        Outcome.Refused.class, ground.service().make(ground.panel().who("nurse"), ground.of()));
+        Outcome.Refused.class, ground.service().make(ground.panel().user("nurse"), ground.of()));
   }
 
   @Test
@@ -335,12 +335,12 @@ class PackServiceTest {
     Fixture ground = Fixture.on(db);
     ground.makes();
     assertInstanceOf(
-        Outcome.Refused.class, ground.service().make(ground.panel().who("manager"), ground.of()));
+        Outcome.Refused.class, ground.service().make(ground.panel().user("manager"), ground.of()));
     PackView before = ground.seenBy("manager", 1);
     Fixture later = ground.later(10);
     later.attaches("Late.pdf");
     assertEquals(
-        1, later.service().list(later.panel().who("manager"), later.of()).orElseThrow().fresh());
+        1, later.service().list(later.panel().user("manager"), later.of()).orElseThrow().fresh());
     later.makes();
     assertEquals(before.parts(), later.seenBy("manager", 1).parts());
     PackView supplement = later.seenBy("manager", 2);
@@ -364,7 +364,7 @@ class PackServiceTest {
     ground.makes();
     ReturnLocator locator = new ReturnLocator(ground.reference(), "review-1", "returns", "police");
     assertTrue(
-        ground.service().requestPdf(ground.panel().who("nurse"), ground.of(), 1).isPresent());
+        ground.service().requestPdf(ground.panel().user("nurse"), ground.of(), 1).isPresent());
     assertTrue(read(ground, locator).isPresent());
   }
 
@@ -378,7 +378,7 @@ class PackServiceTest {
         later
             .casework()
             .returns()
-            .execute(later.who("officer"), ground.reference(), back, CommandOptions.now()));
+            .execute(later.user("officer"), ground.reference(), back, CommandOptions.now()));
     assertEquals(
         List.of(new Passage.Words("This was withdrawn after the pack was created.")),
         ground.later(3).part("nurse", "Return what you hold").passages());
@@ -389,7 +389,7 @@ class PackServiceTest {
         .panel()
         .casework()
         .returns()
-        .view(ground.panel().who("officer"), locator)
+        .view(ground.panel().user("officer"), locator)
         .orElseThrow()
         .sent()
         .orElseThrow()
@@ -404,7 +404,7 @@ class PackServiceTest {
     ground
         .service()
         .note(
-            ground.panel().who("nurse"),
+            ground.panel().user("nurse"),
             ground.of(),
             1,
             ground.part("nurse", "The referral").key(),
@@ -412,17 +412,17 @@ class PackServiceTest {
     assertEquals("Ask about the fall.", ground.part("nurse", "The referral").note());
     assertEquals("", ground.part("manager", "The referral").note());
     String key = ground.part("manager", "The referral").key();
-    long place = Long.parseLong(key.substring(key.indexOf('/') + 1));
+    long sequence = Long.parseLong(key.substring(key.indexOf('/') + 1));
     done(
         ground
             .panel()
             .casework()
             .cases()
             .execute(
-                ground.panel().who("manager"),
+                ground.panel().user("manager"),
                 ground.reference(),
                 new ErasureCommand.Erase(
-                    List.of(new ErasureCommand.Erase.Answer(place, "summary")),
+                    List.of(new ErasureCommand.Erase.Answer(sequence, "summary")),
                     "The family asked."),
                 CommandOptions.now()));
     assertTrue(ground.seenBy("manager", 1).file().isEmpty(), "no file repeats it");
@@ -458,7 +458,7 @@ class PackServiceTest {
   void says_why_it_failed_and_can_be_created_again(TestStore db) throws IOException {
     Fixture ground = Fixture.on(db);
     ground.attaches("Notes.pdf");
-    done(ground.service().make(ground.panel().who("manager"), ground.of()));
+    done(ground.service().make(ground.panel().user("manager"), ground.of()));
     byte[] otherKey = new byte[32];
     Arrays.fill(otherKey, (byte) 1);
 
@@ -481,8 +481,8 @@ class PackServiceTest {
   void a_partnership_gets_one_worker_and_does_not_hold_up_the_others(TestStore db) {
     Fixture busy = Fixture.on(db);
     Fixture other = Fixture.on(new TestStore(db.server(), db.store(), db.there(), db.here()));
-    done(busy.service().make(busy.panel().who("manager"), busy.of()));
-    String lease = "packs " + busy.panel().who("manager").partnership().value();
+    done(busy.service().make(busy.panel().user("manager"), busy.of()));
+    String lease = "packs " + busy.panel().user("manager").partnership().value();
     db.store()
         .inTransactionWithRetry(
             tx ->
@@ -511,7 +511,7 @@ class PackServiceTest {
                 .casework()
                 .meetings()
                 .call(
-                    panel.who("manager"),
+                    panel.user("manager"),
                     "panel",
                     new AtInstant(PanelFixture.TEN),
                     MeetingMode.IN_ROOM,
@@ -557,7 +557,7 @@ class PackServiceTest {
                 .casework()
                 .meetings()
                 .call(
-                    panel.who("manager"),
+                    panel.user("manager"),
                     "panel",
                     new AtInstant(PanelFixture.TEN),
                     MeetingMode.IN_ROOM,
@@ -593,7 +593,7 @@ class PackServiceTest {
             CommandOptions.now(),
             new AttendanceCommand.TakeChair(new PersonId("director")));
 
-    assertThat(started.service().open(panel.who("manager"), started.of(), 1)).isPresent();
+    assertThat(started.service().open(panel.user("manager"), started.of(), 1)).isPresent();
     assertThat(frontSheet(started.seenBy("manager", 1))).isEqualTo(created);
   }
 }

@@ -73,7 +73,9 @@ class MailTest {
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("Alex fell.")));
-    return done(casework(at, when).cases().refer(at.who("officer"), referral, CommandOptions.now()))
+    return done(casework(at, when)
+            .cases()
+            .refer(at.user("officer"), referral, CommandOptions.now()))
         .reference();
   }
 
@@ -154,7 +156,7 @@ class MailTest {
         casework(panel, NOW)
             .access()
             .execute(
-                panel.who("manager"),
+                panel.user("manager"),
                 reference,
                 new AccessCommand.DeclareConflict(new PersonId("director"), "An aunt."),
                 CommandOptions.now()));
@@ -226,7 +228,7 @@ class MailTest {
         casework(panel, minutes(10))
             .cases()
             .execute(
-                panel.who("manager"),
+                panel.user("manager"),
                 reference,
                 new AgencyCommand.RemindAgencies("review-1", "returns", Set.of("police")),
                 CommandOptions.now()));
@@ -281,7 +283,7 @@ class MailTest {
                 .casework()
                 .mail()
                 .execute(
-                    panel.who("manager"), new MailCommand.ChooseMail(true), CommandOptions.now()));
+                    panel.user("manager"), new MailCommand.ChooseMail(true), CommandOptions.now()));
     assertTrue(chosen.daily());
     referred(panel, NOW);
     assertEquals(List.of(), sent(panel, minutes(60)));
@@ -332,9 +334,9 @@ class MailTest {
       outgoing(panel, minutes(3)).markFailed(next(panel, minutes(3)), MailFailure.REFUSED);
       assertEquals(List.of(), sent(panel, minutes(500)), "for good");
       Casework casework = casework(panel, minutes(500));
-      assertEquals(1, casework.mail().failed(panel.who("manager")));
-      assertEquals(0, casework.mail().failed(panel.who("director")));
-      MailView view = casework.mail().view(panel.who("manager")).orElseThrow();
+      assertEquals(1, casework.mail().failed(panel.user("manager")));
+      assertEquals(0, casework.mail().failed(panel.user("director")));
+      MailView view = casework.mail().view(panel.user("manager")).orElseThrow();
       MailView.NotSent failed = view.notSent().get(0);
       assertEquals("director", failed.name());
       assertEquals(Optional.of(reference), failed.about().get(0).reference());
@@ -344,10 +346,10 @@ class MailTest {
       MailCommand.SendAgain again = new MailCommand.SendAgain(failed.mail());
       assertInstanceOf(
           Outcome.Refused.class,
-          casework.mail().execute(panel.who("director"), again, CommandOptions.now()));
+          casework.mail().execute(panel.user("director"), again, CommandOptions.now()));
       assertEquals(
           List.of(),
-          done(casework.mail().execute(panel.who("manager"), again, CommandOptions.now()))
+          done(casework.mail().execute(panel.user("manager"), again, CommandOptions.now()))
               .notSent());
       assertEquals(1, sent(panel, minutes(500)).size());
     }
@@ -360,7 +362,7 @@ class MailTest {
       assertEquals(List.of(), sent(panel, minutes(3)));
       assertEquals(
           MailFailure.NO_ADDRESS,
-          panel.casework().mail().view(panel.who("manager")).orElseThrow().notSent().get(0).why());
+          panel.casework().mail().view(panel.user("manager")).orElseThrow().notSent().get(0).why());
     }
   }
 
@@ -434,7 +436,7 @@ class MailTest {
         casework(panel, after.plusSeconds(900))
             .cases()
             .execute(
-                panel.who("manager"),
+                panel.user("manager"),
                 reference,
                 new ActionCommand.RemindActions(Set.of("action-1")),
                 CommandOptions.now()));
@@ -452,7 +454,7 @@ class MailTest {
                 .casework()
                 .meetings()
                 .call(
-                    panel.who("manager"),
+                    panel.user("manager"),
                     "panel",
                     starts,
                     MeetingMode.REMOTE,
@@ -554,7 +556,7 @@ class MailTest {
             .casework()
             .meetings()
             .call(
-                panel.who("manager"),
+                panel.user("manager"),
                 "panel",
                 new AtInstant(PanelFixture.TEN),
                 MeetingMode.IN_ROOM,

@@ -87,7 +87,7 @@ class NoticeQueriesTest {
       String reference =
           done(new Casework(db.store(), cache, () -> NOW)
                   .cases()
-                  .refer(panel.who("officer"), referral, CommandOptions.now()))
+                  .refer(panel.user("officer"), referral, CommandOptions.now()))
               .reference();
       return new Fixture(panel, cache, reference, step);
     }
@@ -101,24 +101,24 @@ class NoticeQueriesTest {
     }
 
     Outcome<CaseView> does(String person, Instant when, CaseCommand command) {
-      return at(when).cases().execute(panel.who(person), reference, command, CommandOptions.now());
+      return at(when).cases().execute(panel.user(person), reference, command, CommandOptions.now());
     }
 
     /** Withdraws the latest completion of this step. */
     void withdraw(String stepId) {
-      long place =
-          at(NOW).cases().view(panel.who("manager"), reference).orElseThrow().history().stream()
+      long sequence =
+          at(NOW).cases().view(panel.user("manager"), reference).orElseThrow().history().stream()
               .filter(
                   entry ->
-                      entry.what() instanceof StepDone stepDone && stepDone.step().equals(stepId))
-              .mapToLong(JournalEntry::place)
+                      entry.event() instanceof StepDone stepDone && stepDone.step().equals(stepId))
+              .mapToLong(JournalEntry::sequence)
               .max()
               .orElseThrow();
       done(
           does(
               "manager",
               NOW,
-              new CorrectionCommand.Correct(place, Corrected.WITHDRAWN, new Value.YesNo(true))));
+              new CorrectionCommand.Correct(sequence, Corrected.WITHDRAWN, new Value.YesNo(true))));
     }
 
     List<String> to() {
@@ -126,7 +126,7 @@ class NoticeQueriesTest {
     }
 
     NoticeView seen() {
-      return at(NOW).notices().of(panel.who("manager"), reference).orElseThrow().get(0);
+      return at(NOW).notices().of(panel.user("manager"), reference).orElseThrow().get(0);
     }
 
     /** Sends the notices due at this time; delivery to the given people fails. */
@@ -151,16 +151,21 @@ class NoticeQueriesTest {
     }
 
     List<JournalEntry> given(Instant when) {
-      return at(when).cases().view(panel.who("manager"), reference).orElseThrow().history().stream()
+      return at(when)
+          .cases()
+          .view(panel.user("manager"), reference)
+          .orElseThrow()
+          .history()
+          .stream()
           .filter(
-              entry -> entry.what() instanceof StepDone stepDone && stepDone.notice().isPresent())
+              entry -> entry.event() instanceof StepDone stepDone && stepDone.notice().isPresent())
           .toList();
     }
 
     StepStatus.State state(Instant when) {
       return at(when)
           .cases()
-          .view(panel.who("manager"), reference)
+          .view(panel.user("manager"), reference)
           .flatMap(view -> view.assessment().review("review-1"))
           .flatMap(review -> review.step("request"))
           .orElseThrow()
@@ -200,13 +205,13 @@ class NoticeQueriesTest {
     assertEquals(StepStatus.State.OPEN, told.state(minutes(1)), "one did not get it");
     assertEquals(before.to(), told.seen().to(), "those whom it has reached are still named");
     assertEquals("nurse", told.seen().sending().orElseThrow().failed().get(0).name());
-    assertEquals(1, told.at(minutes(1)).mail().failed(told.panel().who("manager")));
+    assertEquals(1, told.at(minutes(1)).mail().failed(told.panel().user("manager")));
     assertInstanceOf(Outcome.Refused.class, told.sends(minutes(2)), "it is on its way");
 
     String mail =
         told.at(minutes(5))
             .mail()
-            .view(told.panel().who("manager"))
+            .view(told.panel().user("manager"))
             .orElseThrow()
             .notSent()
             .get(0)
@@ -215,7 +220,7 @@ class NoticeQueriesTest {
         told.at(minutes(5))
             .mail()
             .execute(
-                told.panel().who("manager"),
+                told.panel().user("manager"),
                 new MailCommand.SendAgain(mail),
                 CommandOptions.now()));
     assertEquals(List.of("nurse" + line), lines(told.deliver(minutes(6))));
@@ -310,7 +315,7 @@ class NoticeQueriesTest {
         told.at(NOW)
             .access()
             .execute(
-                told.panel().who("manager"),
+                told.panel().user("manager"),
                 told.reference(),
                 new AccessCommand.DeclareConflict(new PersonId("nurse"), "An aunt."),
                 CommandOptions.now()));

@@ -108,6 +108,6 @@ class SsrfGuardTest {
   void checks_a_url_when_it_is_entered(String typed, String refused) {
     Optional<Reason> against = new WebhookUrlValidator(typed, NETWORK).validate();
     assertEquals(refused.isEmpty(), against.isEmpty(), against::toString);
-    assertTrue(against.map(Reason::says).orElse("").startsWith(refused), against::toString);
+    assertTrue(against.map(Reason::message).orElse("").startsWith(refused), against::toString);
   }
 }

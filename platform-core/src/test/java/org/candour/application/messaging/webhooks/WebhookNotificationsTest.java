@@ -95,7 +95,7 @@ class WebhookNotificationsTest {
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
-    return done(at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+    return done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
         .reference();
   }
 
@@ -143,7 +143,7 @@ class WebhookNotificationsTest {
             .casework()
             .access()
             .execute(
-                panel.who("manager"),
+                panel.user("manager"),
                 reference,
                 new AccessCommand.DeclareConflict(new PersonId("inspector"), "They are kin."),
                 CommandOptions.now()));

@@ -60,7 +60,7 @@ record DirectoryFixture(TestStore db, Instant now) {
     return new Casework(db.store(), cache(), () -> now);
   }
 
-  TenantUser who(String person) {
+  TenantUser user(String person) {
     return new TenantUser(db.here(), new PersonId(person));
   }
 
@@ -73,7 +73,7 @@ record DirectoryFixture(TestStore db, Instant now) {
   }
 
   Outcome<OrganisationService.Saved> execute(String person, OrganisationCommand command) {
-    return casework().organisations().execute(who(person), command, CommandOptions.now());
+    return casework().organisations().execute(user(person), command, CommandOptions.now());
   }
 
   Outcome<OrganisationService.Saved> add(OrganisationDetails details) {
@@ -97,11 +97,11 @@ record DirectoryFixture(TestStore db, Instant now) {
     AccountProfile profile =
         AccountProfile.fromClaims(
             Map.of("email", contact(person).address(), "email_verified", true));
-    done(casework().invitationAcceptance().acceptInvitation(who(person), profile, link.secret()));
+    done(casework().invitationAcceptance().acceptInvitation(user(person), profile, link.secret()));
   }
 
   DirectoryView directory() {
-    return casework().organisations().view(who("ann")).orElseThrow();
+    return casework().organisations().view(user("ann")).orElseThrow();
   }
 
   String refer(String person, String agency) {
@@ -111,11 +111,11 @@ record DirectoryFixture(TestStore db, Instant now) {
             agency,
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
-    return done(casework().cases().refer(who(person), referral, CommandOptions.now())).reference();
+    return done(casework().cases().refer(user(person), referral, CommandOptions.now())).reference();
   }
 
   CaseView onCase(String reference, CaseCommand command) {
-    return done(casework().cases().execute(who("ann"), reference, command, CommandOptions.now()));
+    return done(casework().cases().execute(user("ann"), reference, command, CommandOptions.now()));
   }
 
   /** Sends and returns the emails that are due an hour later. */

@@ -31,7 +31,7 @@ class DirectoryImportTest {
       Map.of(new ColumnText("agency", ""), "schools");
 
   private static TableImport importer(DirectoryFixture unit) {
-    return unit.casework().organisations().importer(unit.who("ann"), true).orElseThrow();
+    return unit.casework().organisations().importer(unit.user("ann"), true).orElseThrow();
   }
 
   private static TableFile csv(String text) throws UnreadableTableException {
@@ -122,6 +122,6 @@ class DirectoryImportTest {
   void is_only_for_the_business_unit(TestStore db) {
     DirectoryFixture unit = DirectoryFixture.on(db);
     unit.addSchool("Mill School", "jo");
-    assertThat(unit.casework().organisations().importer(unit.who("jo"), true)).isEmpty();
+    assertThat(unit.casework().organisations().importer(unit.user("jo"), true)).isEmpty();
   }
 }

@@ -74,7 +74,7 @@ class OrganisationsTest {
     assertThat(
             unit.casework()
                 .partnerships()
-                .resolveCaller(unit.who("ann"))
+                .resolveCaller(unit.user("ann"))
                 .orElseThrow()
                 .framework()
                 .organisations())
@@ -86,7 +86,7 @@ class OrganisationsTest {
     DirectoryFixture unit = DirectoryFixture.on(db);
     String mill = unit.addSchool("Mill School", "jo");
 
-    assertThat(unit.casework().organisations().view(unit.who("jo"))).isEmpty();
+    assertThat(unit.casework().organisations().view(unit.user("jo"))).isEmpty();
     assertThat(
             unit.execute(
                 "jo",
@@ -110,7 +110,7 @@ class OrganisationsTest {
         unit.casework()
             .returns()
             .execute(
-                unit.who("jo"),
+                unit.user("jo"),
                 reference,
                 new ReturnCommand.SendReturn(
                     "review-1",
@@ -124,7 +124,7 @@ class OrganisationsTest {
     assertThat(
             unit.casework()
                 .cases()
-                .view(unit.who("jo"), reference)
+                .view(unit.user("jo"), reference)
                 .orElseThrow()
                 .history()
                 .toString())
@@ -132,7 +132,7 @@ class OrganisationsTest {
     assertThat(
             unit.casework()
                 .cases()
-                .view(unit.who("sam"), reference)
+                .view(unit.user("sam"), reference)
                 .orElseThrow()
                 .history()
                 .toString())
@@ -140,15 +140,15 @@ class OrganisationsTest {
     assertThat(
             unit.casework()
                 .returns()
-                .view(unit.who("sam"), new ReturnLocator(reference, "review-1", "returns", mill)))
+                .view(unit.user("sam"), new ReturnLocator(reference, "review-1", "returns", mill)))
         .isEmpty();
     assertThat(
             unit.casework()
                 .returns()
-                .view(unit.who("sam"), new ReturnLocator(reference, "review-1", "returns", weir)))
+                .view(unit.user("sam"), new ReturnLocator(reference, "review-1", "returns", weir)))
         .map(ReturnView::agencyName)
         .contains("Weir School");
-    assertThat(unit.casework().cases().view(unit.who("kim"), reference)).isEmpty();
+    assertThat(unit.casework().cases().view(unit.user("kim"), reference)).isEmpty();
   }
 
   @Test
@@ -166,12 +166,14 @@ class OrganisationsTest {
             Map.of(ReturnView.CHOSEN, new Value.Choice("return")),
             Map.of());
     done(
-        unit.casework().returns().execute(unit.who("jo"), reference, choose, CommandOptions.now()));
+        unit.casework()
+            .returns()
+            .execute(unit.user("jo"), reference, choose, CommandOptions.now()));
 
     ReturnView draft =
         unit.casework()
             .returns()
-            .view(unit.who("jo"), new ReturnLocator(reference, "review-1", "returns", mill))
+            .view(unit.user("jo"), new ReturnLocator(reference, "review-1", "returns", mill))
             .orElseThrow();
     assertThat(draft.chosen()).contains("return");
     assertThat(draft.seen()).isEmpty();
@@ -196,7 +198,7 @@ class OrganisationsTest {
                       unit.casework()
                           .returns()
                           .view(
-                              unit.who("jo"),
+                              unit.user("jo"),
                               new ReturnLocator(reference, "review-1", "returns", school)))
                   .isPresent();
             });

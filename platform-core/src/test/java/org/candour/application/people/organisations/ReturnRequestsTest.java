@@ -64,7 +64,7 @@ class ReturnRequestsTest {
       DirectoryFixture unit, String reference, ReturnRequestCommand command) {
     return unit.casework()
         .returnRequests()
-        .execute(unit.who("ann"), reference, command, CommandOptions.now());
+        .execute(unit.user("ann"), reference, command, CommandOptions.now());
   }
 
   private static RequestReceipt send(
@@ -75,7 +75,7 @@ class ReturnRequestsTest {
   private static StepStatus.State state(DirectoryFixture unit, String reference, String step) {
     return unit.casework()
         .cases()
-        .view(unit.who("ann"), reference)
+        .view(unit.user("ann"), reference)
         .orElseThrow()
         .assessment()
         .review("review-1")
@@ -139,7 +139,7 @@ class ReturnRequestsTest {
         .noneMatch(RequestReceipt.Delivery::inviteeNeedsAccess);
     ReturnLocator locator =
         new ReturnLocator(reference, "review-1", "returns", receipt.deliveries().get(0).agency());
-    assertThat(unit.casework().returns().view(unit.who("sam"), locator).flatMap(ReturnView::words))
+    assertThat(unit.casework().returns().view(unit.user("sam"), locator).flatMap(ReturnView::text))
         .contains("Look at March.");
   }
 
@@ -219,11 +219,11 @@ class ReturnRequestsTest {
             unit.casework()
                 .returnRequests()
                 .execute(
-                    unit.who("jo"),
+                    unit.user("jo"),
                     reference,
                     request(Set.of("police"), List.of(), true),
                     CommandOptions.now()))
         .isInstanceOf(Outcome.Refused.class);
-    assertThat(unit.casework().returnRequests().respondents(unit.who("jo"), reference)).isEmpty();
+    assertThat(unit.casework().returnRequests().respondents(unit.user("jo"), reference)).isEmpty();
   }
 }

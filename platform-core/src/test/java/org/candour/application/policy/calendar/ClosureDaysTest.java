@@ -91,17 +91,17 @@ class ClosureDaysTest {
       return at;
     }
 
-    static AppointmentCommand.Appoint appointment(String person, Holding what) {
+    static AppointmentCommand.Appoint appointment(String person, Holding holding) {
       return new AppointmentCommand.Appoint(
-          new PersonId(person), "council", what, TODAY, Optional.empty(), Map.of());
+          new PersonId(person), "council", holding, TODAY, Optional.empty(), Map.of());
     }
 
-    void knows(String person, Holding what) {
+    void knows(String person, Holding holding) {
       for (PeopleCommand command :
           List.of(
               new PersonCommand.NamePerson(new PersonId(person), person),
-              appointment(person, what))) {
-        done(casework().people().execute(who("ann"), command, CommandOptions.now()));
+              appointment(person, holding))) {
+        done(casework().people().execute(user("ann"), command, CommandOptions.now()));
       }
     }
 
@@ -113,7 +113,7 @@ class ClosureDaysTest {
       return new Casework(db.store(), cache, () -> now);
     }
 
-    TenantUser who(String person) {
+    TenantUser user(String person) {
       return new TenantUser(db.here(), new PersonId(person));
     }
 
@@ -124,15 +124,16 @@ class ClosureDaysTest {
               "council",
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
-      return done(casework().cases().refer(who("ann"), referral, CommandOptions.now())).reference();
+      return done(casework().cases().refer(user("ann"), referral, CommandOptions.now()))
+          .reference();
     }
 
     ClosureImpact forecast(LocalDate from, LocalDate until) {
-      return done(casework().closures().forecastImpact(who("ann"), closing(from, until)));
+      return done(casework().closures().forecastImpact(user("ann"), closing(from, until)));
     }
 
     ClosureView does(String person, CalendarCommand command) {
-      return done(casework().closures().execute(who(person), command, CommandOptions.now()));
+      return done(casework().closures().execute(user(person), command, CommandOptions.now()));
     }
 
     /** Recalculates every open case whose deadlines are not based on the current calendar. */
@@ -206,7 +207,7 @@ class ClosureDaysTest {
 
   private static List<String> refused(Outcome<?> outcome) {
     return ((Outcome.Refused<?>) assertInstanceOf(Outcome.Refused.class, outcome))
-        .reasons().stream().map(Reason::says).toList();
+        .reasons().stream().map(Reason::message).toList();
   }
 
   @Test
@@ -232,14 +233,14 @@ class ClosureDaysTest {
     assertEquals(0, at.recalculate(), "each once");
     String moved = impact.moved().get(0).reference();
     assertTrue(
-        done(new Outcome.Done<>(at.casework().cases().view(at.who("ann"), moved).orElseThrow()))
+        done(new Outcome.Done<>(at.casework().cases().view(at.user("ann"), moved).orElseThrow()))
             .assessment()
             .open()
             .stream()
             .flatMap(due -> due.calculation().stream())
             .anyMatch(
                 deadlineCalculation ->
-                    deadlineCalculation.words().contains("(office closed: Staff training)")));
+                    deadlineCalculation.displayText().contains("(office closed: Staff training)")));
   }
 
   @Test
@@ -248,15 +249,15 @@ class ClosureDaysTest {
     at.refer();
     Set<String> before = at.rows();
     ClosureView closed = at.does("ann", closing(TODAY.plusDays(2), TODAY.plusDays(2)));
-    long place = closed.closures().all().get(0).place();
+    long sequence = closed.closures().all().get(0).sequence();
     at.recalculate();
     Set<String> between = at.rows();
     assertFalse(before.equals(between));
     ClosureImpact impact =
-        at.casework().closures().forecastImpact(at.who("ben"), place).orElseThrow();
+        at.casework().closures().forecastImpact(at.user("ben"), sequence).orElseThrow();
     assertTrue(impact.opens());
     assertEquals(before, Office.after(between, impact));
-    at.does("ann", new CalendarCommand.OpenDays(place, "It is next month."));
+    at.does("ann", new CalendarCommand.OpenDays(sequence, "It is next month."));
     at.recalculate();
     assertEquals(before, at.rows());
     assertEquals(3, db.get(tx -> tx.partnerships().calendars(db.here())).size());
@@ -277,10 +278,10 @@ class ClosureDaysTest {
     assertEquals(0, at.recalculate());
     CalendarCommand.AnswerDays yes =
         new CalendarCommand.AnswerDays(
-            asked.closures().all().get(0).place(), true, Optional.empty());
+            asked.closures().all().get(0).sequence(), true, Optional.empty());
     assertEquals(
         List.of("You cannot approve your own change."),
-        refused(at.casework().closures().execute(at.who("ann"), yes, CommandOptions.now())));
+        refused(at.casework().closures().execute(at.user("ann"), yes, CommandOptions.now())));
     Set<String> before = at.rows();
     at.does("ben", yes);
     assertEquals(1, at.recalculate());
@@ -294,26 +295,26 @@ class ClosureDaysTest {
     CalendarCommand.CloseDays ahead = closing(TODAY.plusDays(2), TODAY.plusDays(2));
     for (Outcome<?> outcome :
         List.of(
-            at.casework().closures().execute(at.who("dan"), ahead, CommandOptions.now()),
-            at.casework().closures().forecastImpact(at.who("dan"), ahead))) {
+            at.casework().closures().execute(at.user("dan"), ahead, CommandOptions.now()),
+            at.casework().closures().forecastImpact(at.user("dan"), ahead))) {
       assertEquals(
           List.of("Only the business unit can add or remove non-working days."), refused(outcome));
     }
     assertInstanceOf(
-        Outcome.NotFound.class, at.casework().closures().forecastImpact(at.who("nobody"), ahead));
+        Outcome.NotFound.class, at.casework().closures().forecastImpact(at.user("nobody"), ahead));
     at.does("ann", ahead);
     long asked =
         at.does("ann", closing(TODAY.minusDays(1), TODAY.minusDays(1)))
             .closures()
             .all()
             .get(1)
-            .place();
+            .sequence();
     assertEquals(
-        2, at.casework().closures().view(at.who("ben")).orElseThrow().closures().all().size());
-    ClosureView seen = at.casework().closures().view(at.who("dan")).orElseThrow();
+        2, at.casework().closures().view(at.user("ben")).orElseThrow().closures().all().size());
+    ClosureView seen = at.casework().closures().view(at.user("dan")).orElseThrow();
     assertEquals(1, seen.closures().all().size());
-    assertTrue(at.casework().closures().forecastImpact(at.who("dan"), asked).isEmpty());
-    assertTrue(at.casework().closures().view(at.who("nobody")).isEmpty());
+    assertTrue(at.casework().closures().forecastImpact(at.user("dan"), asked).isEmpty());
+    assertTrue(at.casework().closures().view(at.user("nobody")).isEmpty());
   }
 
   @Test
@@ -324,7 +325,7 @@ class ClosureDaysTest {
         at.casework()
             .access()
             .execute(
-                at.who("ben"),
+                at.user("ben"),
                 reference,
                 new AccessCommand.DeclareConflict(new PersonId("ann"), "A cousin."),
                 CommandOptions.now()));
@@ -344,7 +345,7 @@ class ClosureDaysTest {
         at.casework()
             .cases()
             .execute(
-                at.who("ann"),
+                at.user("ann"),
                 row.reference(),
                 new ReviewCommand.RecordFacts(Map.of("died", new Value.YesNo(true))),
                 CommandOptions.now()));
@@ -389,7 +390,7 @@ class ClosureDaysTest {
       Office then = new Office(db, at.later(days).now, cache);
       assertEquals(
           regions.get(days),
-          then.casework().closures().view(then.who("ann")).orElseThrow().calendar().name(),
+          then.casework().closures().view(then.user("ann")).orElseThrow().calendar().name(),
           LondonTime.format(then.now));
     }
   }

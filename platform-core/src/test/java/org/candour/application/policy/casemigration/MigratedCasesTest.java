@@ -140,7 +140,7 @@ class MigratedCasesTest {
 
   private static long moves(Service service, TenantUser user, String reference) {
     return service.casework().cases().view(user, reference).orElseThrow().history().stream()
-        .filter(entry -> entry.what() instanceof CaseMigrationEvent.GoesByVersion)
+        .filter(entry -> entry.event() instanceof CaseMigrationEvent.GoesByVersion)
         .count();
   }
 

@@ -107,7 +107,7 @@ class RefusalLogQueryTest {
   @Test
   void does_not_record_a_case_reference_that_was_only_typed(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     asked
         .casework()
         .cases()
@@ -132,7 +132,7 @@ class RefusalLogQueryTest {
             () ->
                 node.cases()
                     .execute(
-                        RequestedReturnsFixture.who(db, "ben"),
+                        RequestedReturnsFixture.user(db, "ben"),
                         asked.reference(),
                         MORE_TIME,
                         CommandOptions.now()));
@@ -173,7 +173,7 @@ class RefusalLogQueryTest {
           casework
               .cases()
               .execute(
-                  RequestedReturnsFixture.who(db, "ben"),
+                  RequestedReturnsFixture.user(db, "ben"),
                   asked.reference(),
                   MORE_TIME,
                   CommandOptions.now()));
@@ -188,7 +188,7 @@ class RefusalLogQueryTest {
       return asked
           .casework()
           .auditTrail()
-          .refusals(RequestedReturnsFixture.who(asked.db(), person), number);
+          .refusals(RequestedReturnsFixture.user(asked.db(), person), number);
     }
 
     private static void appoint(TestStore db, String person, String kind, String holding) {
@@ -236,7 +236,7 @@ class RefusalLogQueryTest {
           .casework()
           .access()
           .execute(
-              RequestedReturnsFixture.who(db, "ben"),
+              RequestedReturnsFixture.user(db, "ben"),
               asked.reference(),
               new AccessCommand.DeclareConflict(ann, "They are related."),
               CommandOptions.now());
@@ -287,8 +287,8 @@ class RefusalLogQueryTest {
       assertEquals("The chain of refusals, " + line, checked.faults().get(0).line());
     }
 
-    private static String at(long place) {
-      return " where :p and subject = 'refusals' and place = " + place;
+    private static String at(long sequence) {
+      return " where :p and subject = 'refusals' and place = " + sequence;
     }
 
     @Test

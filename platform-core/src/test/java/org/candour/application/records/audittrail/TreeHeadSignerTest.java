@@ -34,11 +34,11 @@ class TreeHeadSignerTest {
   }
 
   private static List<SignedTreeHead> externalHeads(AuditTrailFixture ledger) throws IOException {
-    return SignedTreeHead.parse(Files.readString(ledger.folder.heads(ledger.p.value())));
+    return SignedTreeHead.parse(Files.readString(ledger.folder.heads(ledger.partnership.value())));
   }
 
   private static List<SignedTreeHead> databaseHeads(TestStore db, AuditTrailFixture ledger) {
-    return db.get(tx -> tx.repository(TreeHeadRepository.class).after(ledger.p, 0, 100));
+    return db.get(tx -> tx.repository(TreeHeadRepository.class).after(ledger.partnership, 0, 100));
   }
 
   @Test
@@ -67,7 +67,7 @@ class TreeHeadSignerTest {
   @Test
   void and_the_external_copy_is_restored_if_lost_or_torn(TestStore db) throws IOException {
     AuditTrailFixture ledger = AuditTrailFixture.on(db);
-    var file = ledger.folder.heads(ledger.p.value());
+    var file = ledger.folder.heads(ledger.partnership.value());
     String whole = Files.readString(file);
     for (String left :
         List.of("", whole.substring(0, whole.length() - 30), whole.substring(0, 90))) {
@@ -90,7 +90,7 @@ class TreeHeadSignerTest {
         ledger.key.publicKey().id(), ledger.signHead().signed().orElseThrow().head().key());
     assertEquals(
         Set.of(old, ledger.key.publicKey()),
-        Set.copyOf(db.get(tx -> tx.repository(TreeHeadRepository.class).keys(ledger.p))));
+        Set.copyOf(db.get(tx -> tx.repository(TreeHeadRepository.class).keys(ledger.partnership))));
     assertTrue(ledger.signing().keys().contains(old));
     assertEquals(List.of(), ledger.check().faults());
   }
@@ -103,10 +103,10 @@ class TreeHeadSignerTest {
     db.run(
         tx ->
             tx.repository(TreeHeadRepository.class)
-                .addKey(ledger.p, verificationKey, AuditTrailFixture.BEGAN));
+                .addKey(ledger.partnership, verificationKey, AuditTrailFixture.BEGAN));
     ledger.facts(ledger.first(), "Lee");
     ledger.signHead();
-    String keys = Files.readString(ledger.folder.keys(ledger.p.value()));
+    String keys = Files.readString(ledger.folder.keys(ledger.partnership.value()));
     assertEquals(List.of(ledger.key.publicKey()), VerificationKey.parse(keys));
   }
 
@@ -141,7 +141,7 @@ class TreeHeadSignerTest {
         "delete from head_leaf where :p and counter = 2",
         "delete from signed_head where :p and counter = 2");
     assertEquals(
-        "signed head 2 of " + ledger.p + " exists outside the database, but not in it",
+        "signed head 2 of " + ledger.partnership + " exists outside the database, but not in it",
         ledger.signHead().refused().orElseThrow());
     assertEquals(1, databaseHeads(db, ledger).size());
   }
@@ -155,7 +155,7 @@ class TreeHeadSignerTest {
     try {
       List<Callable<SigningResult>> all = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        all.add(() -> ledger.signing().signIfChanged(ledger.p));
+        all.add(() -> ledger.signing().signIfChanged(ledger.partnership));
       }
       long signed = 0;
       for (Future<SigningResult> future : nodes.invokeAll(all)) {
@@ -173,7 +173,7 @@ class TreeHeadSignerTest {
   @Test
   void and_verified_when_later_external_heads_were_tampered_with(TestStore db) throws IOException {
     AuditTrailFixture ledger = AuditTrailFixture.on(db);
-    var file = ledger.folder.heads(ledger.p.value());
+    var file = ledger.folder.heads(ledger.partnership.value());
     String bent = Files.readString(file).replaceFirst("entries 3", "entries 4");
     Files.writeString(file, bent, StandardOpenOption.TRUNCATE_EXISTING);
     assertFalse(ledger.check().isIntact());

@@ -115,11 +115,11 @@ class RetentionRulesTest {
       return new Casework(db.store(), policies(), () -> now);
     }
 
-    TenantUser who() {
-      return who("manager");
+    TenantUser user() {
+      return user("manager");
     }
 
-    TenantUser who(String person) {
+    TenantUser user(String person) {
       return new TenantUser(db.here(), new PersonId(person));
     }
 
@@ -131,11 +131,11 @@ class RetentionRulesTest {
               Map.of("name", new Value.Text("Ida Quill"), "adopted", new Value.YesNo(false)),
               Map.of("summary", new Value.Text("A fall.")));
       return new RetainedRecordId.Case(
-          done(casework().cases().refer(who(), referral, CommandOptions.now())).reference());
+          done(casework().cases().refer(user(), referral, CommandOptions.now())).reference());
     }
 
     Outcome<CaseView> records(RetainedRecordId.Case of, CaseCommand command) {
-      return casework().cases().execute(who(), of.reference(), command, CommandOptions.now());
+      return casework().cases().execute(user(), of.reference(), command, CommandOptions.now());
     }
 
     void ends(RetainedRecordId.Case of) {
@@ -146,15 +146,15 @@ class RetentionRulesTest {
     }
 
     Outcome<RetentionView> does(RetainedRecordId recordId, RetentionCommand command) {
-      return casework().retention().execute(who(), recordId, command, CommandOptions.now());
+      return casework().retention().execute(user(), recordId, command, CommandOptions.now());
     }
 
     void execute(PeopleCommand command) {
-      done(casework().people().execute(who(), command, CommandOptions.now()));
+      done(casework().people().execute(user(), command, CommandOptions.now()));
     }
 
     RetentionView.Listed list() {
-      return casework().retention().list(who()).orElseThrow();
+      return casework().retention().list(user()).orElseThrow();
     }
 
     List<RetainedRecordId> past() {
@@ -166,7 +166,7 @@ class RetentionRulesTest {
           new IncomingFile("Quill.txt", new ByteArrayInputStream("A note.".getBytes(UTF_8)));
       done(
           new AttachmentService(db.store(), policies(), () -> now, VAULT)
-              .attach(who(), target, file, CommandOptions.now()));
+              .attach(user(), target, file, CommandOptions.now()));
     }
 
     /** Returns the tables that still contain the word, and how many files are still readable. */
@@ -213,7 +213,7 @@ class RetentionRulesTest {
 
   private static List<String> refused(Outcome<?> outcome) {
     Outcome.Refused<?> refused = assertInstanceOf(Outcome.Refused.class, outcome);
-    return refused.reasons().stream().map(Reason::says).toList();
+    return refused.reasons().stream().map(Reason::message).toList();
   }
 
   /** A case that ended on 2 February 2026. */
@@ -267,19 +267,19 @@ class RetentionRulesTest {
     unit.attaches(new AttachmentTarget.InCase(otherCase.reference()));
     unit.casework()
         .notes()
-        .save(unit.who(), otherCase.reference(), "n", "Quill", Optional.empty(), false);
+        .save(unit.user(), otherCase.reference(), "n", "Quill", Optional.empty(), false);
     assertEquals(List.of("personal_value", "own_note", "review_case"), unit.left("Quill"));
-    RetentionView before = unit.casework().retention().view(unit.who(), otherCase).orElseThrow();
+    RetentionView before = unit.casework().retention().view(unit.user(), otherCase).orElseThrow();
     assertEquals(List.of(3, 1), List.of(before.answers(), before.files()));
 
     done(unit.does(otherCase, ERASE));
     assertEquals(List.of(), unit.left("Quill"));
     assertEquals(List.of(), unit.left("A fall"));
     assertEquals(0, unit.files());
-    assertEquals(List.of(), unit.casework().lists().find(unit.who(), "Quill", 1).rows());
+    assertEquals(List.of(), unit.casework().lists().find(unit.user(), "Quill", 1).rows());
     assertEquals(
         "concluded",
-        unit.casework().lists().cases(unit.who(), "", 1).rows().get(0).status(),
+        unit.casework().lists().cases(unit.user(), "", 1).rows().get(0).status(),
         "though nobody knows any more whether the court had to be told");
     assertEquals(
         List.of(
@@ -299,7 +299,7 @@ class RetentionRulesTest {
         Optional.empty(),
         unit.casework()
             .notes()
-            .save(unit.who(), otherCase.reference(), "n", "Quill", Optional.empty(), false));
+            .save(unit.user(), otherCase.reference(), "n", "Quill", Optional.empty(), false));
     unit.verifies(heads);
   }
 
@@ -344,14 +344,14 @@ class RetentionRulesTest {
     RetentionService retention = unit.casework().retention();
     new PanelFixture(db, TestStore.NOW).holds("scrutineer", "council");
     new PanelFixture(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
-    TenantUser scrutineer = unit.who("scrutineer");
+    TenantUser scrutineer = unit.user("scrutineer");
     assertEquals(Optional.empty(), retention.list(scrutineer));
     assertEquals(Optional.empty(), retention.view(scrutineer, otherCase));
     assertEquals(
         "Only the business unit can place legal holds and erase records.",
         refused(retention.execute(scrutineer, otherCase, ERASE, CommandOptions.now())).get(0));
 
-    TenantUser other = unit.who("other");
+    TenantUser other = unit.user("other");
     AccessCommand conflict = new AccessCommand.DeclareConflict(other.person(), "A neighbour.");
     done(
         unit.casework()
@@ -371,7 +371,7 @@ class RetentionRulesTest {
     Unit first = Unit.on(db, FIRST_DAY);
     AppointmentCommand.Appoint manages =
         new AppointmentCommand.Appoint(
-            first.who().person(),
+            first.user().person(),
             "council",
             new HoldsPost("manager"),
             LocalDate.parse(FIRST_DAY),
@@ -390,9 +390,9 @@ class RetentionRulesTest {
   }
 
   private static AppointmentCommand.Appoint appointment(
-      PersonId who, LocalDate from, Optional<LocalDate> until) {
+      PersonId person, LocalDate from, Optional<LocalDate> until) {
     return new AppointmentCommand.Appoint(
-        who, "council", new WorksFor("council"), from, until, Map.of());
+        person, "council", new WorksFor("council"), from, until, Map.of());
   }
 
   @Test
@@ -433,7 +433,7 @@ class RetentionRulesTest {
         unit
                 .casework()
                 .people()
-                .view(unit.who(), Optional.empty())
+                .view(unit.user(), Optional.empty())
                 .orElseThrow()
                 .roster()
                 .held()
@@ -441,12 +441,13 @@ class RetentionRulesTest {
                 .filter(status -> status.appointment().person().equals(una.person()))
                 .findFirst()
                 .orElseThrow()
-                .place()
+                .sequence()
             - 2;
     ErasureCommand.Erase erase =
         new ErasureCommand.Erase(List.of(new ErasureCommand.Erase.Answer(named, "name")), "Asked.");
     assertEquals(
-        onHold, refused(unit.casework().people().execute(unit.who(), erase, CommandOptions.now())));
+        onHold,
+        refused(unit.casework().people().execute(unit.user(), erase, CommandOptions.now())));
 
     done(unit.does(una, new RetentionCommand.LiftHold("It is over.")));
     assertEquals(List.of(una), unit.past());
@@ -458,10 +459,10 @@ class RetentionRulesTest {
 
     new PanelFixture(db, TestStore.NOW).holds("scrutineer", "council");
     RetentionService retention = unit.casework().retention();
-    assertEquals(Optional.empty(), retention.view(unit.who("scrutineer"), una));
+    assertEquals(Optional.empty(), retention.view(unit.user("scrutineer"), una));
     assertInstanceOf(
         Outcome.NotFound.class,
-        retention.execute(unit.who("scrutineer"), una, ERASE, CommandOptions.now()));
+        retention.execute(unit.user("scrutineer"), una, ERASE, CommandOptions.now()));
   }
 
   @Test
@@ -475,22 +476,22 @@ class RetentionRulesTest {
     MinutesService minutes = then.casework().minutes();
     for (MinutesPart part :
         minutes
-            .view(then.who(), "panel", decided.meeting(), Optional.empty())
+            .view(then.user(), "panel", decided.meeting(), Optional.empty())
             .orElseThrow()
             .parts()) {
       String note = part.title().contains(otherCase.reference()) ? "Ida" : "Tea";
       MinutesCommand write = new MinutesCommand.WriteMinutes(part.id(), note, part.versionTag());
-      done(minutes.execute(then.who(), "panel", decided.meeting(), write, CommandOptions.now()));
+      done(minutes.execute(then.user(), "panel", decided.meeting(), write, CommandOptions.now()));
     }
     MinutesCommand send = new MinutesCommand.SendMinutes(Optional.empty());
-    done(minutes.execute(then.who(), "panel", decided.meeting(), send, CommandOptions.now()));
+    done(minutes.execute(then.user(), "panel", decided.meeting(), send, CommandOptions.now()));
     MinutesTextRow unsent =
         new MinutesTextRow(
             "panel",
             decided.meeting(),
             "other-business",
             1,
-            then.who().person(),
+            then.user().person(),
             then.now(),
             ByteString.utf8("More Tea"));
     db.run(tx -> tx.repository(DraftMinutesRepository.class).put(db.here(), unsent));
@@ -520,10 +521,10 @@ class RetentionRulesTest {
         refused(
             then.casework()
                 .meetings()
-                .execute(then.who(), "panel", decided.meeting(), note, CommandOptions.now())));
+                .execute(then.user(), "panel", decided.meeting(), note, CommandOptions.now())));
     done(then.does(otherCase, new RetentionCommand.LiftHold("It is over.")));
     new PanelFixture(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
-    TenantUser other = then.who("other");
+    TenantUser other = then.user("other");
     AccessCommand conflict = new AccessCommand.DeclareConflict(other.person(), "A neighbour.");
     done(
         then.casework()
@@ -543,7 +544,7 @@ class RetentionRulesTest {
             Optional.empty(),
             Optional.empty());
     CaseCommand mistake = new ReviewCommand.SetAside(Optional.empty(), "Sent twice.");
-    done(then.casework().cases().execute(then.who(), otherCase.reference(), mistake, why));
+    done(then.casework().cases().execute(then.user(), otherCase.reference(), mistake, why));
     assertTrue(refused(then.does(meeting, ERASE)).get(0).contains("1 year after the meeting on"));
 
     Unit unit = Unit.on(db, PAST);
@@ -574,15 +575,15 @@ class RetentionRulesTest {
     MinutesService minutes = unit.casework().minutes();
     MinutesCommand send = new MinutesCommand.SendMinutes(Optional.empty());
     long sent =
-        done(minutes.execute(unit.who(), "panel", decided.meeting(), send, CommandOptions.now()))
+        done(minutes.execute(unit.user(), "panel", decided.meeting(), send, CommandOptions.now()))
             .sent()
             .orElseThrow()
-            .place();
+            .sequence();
     MinutesCommand comment =
         new MinutesCommand.AnswerMinutes(sent, false, "The child is called Ida.");
     done(
         minutes.execute(
-            unit.who("director"), "panel", decided.meeting(), comment, CommandOptions.now()));
+            unit.user("director"), "panel", decided.meeting(), comment, CommandOptions.now()));
     CommandOptions why =
         new CommandOptions(
             EntryBasis.ACT,
@@ -594,7 +595,7 @@ class RetentionRulesTest {
         unit.casework()
             .cases()
             .execute(
-                unit.who(),
+                unit.user(),
                 decided.reference(),
                 new ReviewCommand.SetAside(Optional.empty(), "Sent twice."),
                 why));
@@ -614,7 +615,7 @@ class RetentionRulesTest {
     MinutesService minutes = unit.casework().minutes();
     MinutesPart item =
         minutes
-            .view(unit.who(), "panel", decided.meeting(), Optional.empty())
+            .view(unit.user(), "panel", decided.meeting(), Optional.empty())
             .orElseThrow()
             .parts()
             .stream()
@@ -622,7 +623,8 @@ class RetentionRulesTest {
             .findFirst()
             .orElseThrow();
     MinutesCommand write = new MinutesCommand.WriteMinutes(item.id(), "Ida", item.versionTag());
-    assertThat(minutes.execute(unit.who(), "panel", decided.meeting(), write, CommandOptions.now()))
+    assertThat(
+            minutes.execute(unit.user(), "panel", decided.meeting(), write, CommandOptions.now()))
         .isInstanceOf(Outcome.Refused.class);
     unit.verifies(heads);
   }
@@ -635,7 +637,7 @@ class RetentionRulesTest {
     done(
         new CommandRunner(db.store(), unit.policies(), unit::now)
             .<String>write(
-                unit.who(),
+                unit.user(),
                 ERASE,
                 CommandOptions.now(),
                 Optional.empty(),
@@ -667,7 +669,7 @@ class RetentionRulesTest {
     DecidedCase decided = commentedOn(db);
     Unit unit = Unit.on(db, PAST);
     new PanelFixture(db, TestStore.NOW).appoint("other", "council", "post", Optional.of("manager"));
-    TenantUser other = unit.who("other");
+    TenantUser other = unit.user("other");
     Casework casework = unit.casework();
     ErasureScope meeting = new ErasureScope.Meeting("panel", decided.meeting());
     assertThat(
@@ -697,21 +699,21 @@ class RetentionRulesTest {
     assertThat(casework.meetings().view(other, "panel", decided.meeting()).orElseThrow().toString())
         .doesNotContain("called Ida");
     assertThat(casework.erasure().list(other, meeting).orElseThrow().items()).isEmpty();
-    ErasureCommand.Erase byPlace =
+    ErasureCommand.Erase bySequence =
         new ErasureCommand.Erase(
-            List.of(new ErasureCommand.Erase.Answer(comment.place().orElseThrow(), "reason")),
+            List.of(new ErasureCommand.Erase.Answer(comment.sequence().orElseThrow(), "reason")),
             "Asked.");
     assertThat(
             casework
                 .meetings()
-                .execute(other, "panel", decided.meeting(), byPlace, CommandOptions.now()))
+                .execute(other, "panel", decided.meeting(), bySequence, CommandOptions.now()))
         .isInstanceOf(Outcome.Refused.class);
 
     done(
         casework
             .erasure()
             .erase(
-                unit.who(),
+                unit.user(),
                 meeting,
                 new ErasureCommand.EraseItems(Set.of(comment.id()), "Asked."),
                 CommandOptions.now()));
@@ -731,7 +733,7 @@ class RetentionRulesTest {
         unit
             .casework()
             .people()
-            .view(unit.who(), Optional.empty())
+            .view(unit.user(), Optional.empty())
             .orElseThrow()
             .roster()
             .held()
@@ -746,8 +748,8 @@ class RetentionRulesTest {
         tx ->
             tx.repository(ProvisioningRepository.class)
                 .recordClosing(
-                    db.here(), new ClosingRow(1, true, unit.now(), unit.who().person())));
-    assertThat(unit.casework().partnerships().resolveCaller(unit.who("una"))).isPresent();
+                    db.here(), new ClosingRow(1, true, unit.now(), unit.user().person())));
+    assertThat(unit.casework().partnerships().resolveCaller(unit.user("una"))).isPresent();
 
     unit.execute(
         new AppointmentCommand.EndAppointment(
@@ -755,13 +757,13 @@ class RetentionRulesTest {
             Optional.empty(),
             AppointmentEvent.AppointmentEnded.Because.LEFT,
             Optional.empty()));
-    assertThat(unit.casework().partnerships().resolveCaller(unit.who("una"))).isEmpty();
+    assertThat(unit.casework().partnerships().resolveCaller(unit.user("una"))).isEmpty();
     long end = db.get(tx -> tx.journals().of(db.here(), Ids.ofPartnership(db.here()))).size();
     for (PeopleCommand givesAccess :
         List.of(
             new AppointmentCommand.WithdrawAppointment(end, "A mistake."),
             appointment(una.person(), LocalDate.of(2028, 3, 1), Optional.empty()))) {
-      assertThat(unit.casework().people().execute(unit.who(), givesAccess, CommandOptions.now()))
+      assertThat(unit.casework().people().execute(unit.user(), givesAccess, CommandOptions.now()))
           .isEqualTo(new Outcome.Refused<>(List.of(Caller.CLOSED)));
     }
 
@@ -786,12 +788,12 @@ class RetentionRulesTest {
     MinutesService minutes = unit.casework().minutes();
     for (MinutesPart part :
         minutes
-            .view(unit.who(), "panel", decided.meeting(), Optional.empty())
+            .view(unit.user(), "panel", decided.meeting(), Optional.empty())
             .orElseThrow()
             .parts()) {
       done(
           minutes.execute(
-              unit.who(),
+              unit.user(),
               "panel",
               decided.meeting(),
               new MinutesCommand.WriteMinutes(part.id(), "Tea", part.versionTag()),
@@ -804,12 +806,12 @@ class RetentionRulesTest {
             new ErasureScope.Meeting("panel", decided.meeting()),
             new ErasureScope.Case(decided.reference()))) {
       Set<String> all =
-          erasure.list(unit.who(), scope).orElseThrow().items().stream()
+          erasure.list(unit.user(), scope).orElseThrow().items().stream()
               .map(StoredData.Item::id)
               .collect(Collectors.toSet());
       done(
           erasure.erase(
-              unit.who(),
+              unit.user(),
               scope,
               new ErasureCommand.EraseItems(all, "Everything."),
               CommandOptions.now()));

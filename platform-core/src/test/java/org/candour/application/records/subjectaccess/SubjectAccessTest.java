@@ -211,7 +211,7 @@ class SubjectAccessTest {
     SearchScenario at = families.at();
     SubjectAccessService service = at.casework().subjectAccess();
     Selection selection = families.selection(Set.of());
-    TenantUser member = at.panel().who("nurse");
+    TenantUser member = at.panel().user("nurse");
     TenantUser conflicted = at.conflictedColleague(families.own());
 
     assertThat(service.search(member, ZOE, 1)).isEmpty();
@@ -233,7 +233,7 @@ class SubjectAccessTest {
     families.download(Set.of(), "Sian Reed");
 
     assertThat(families.at().accessLog(families.other()))
-        .filteredOn(row -> row.what() == ReadKind.SUBJECT_ACCESS)
+        .filteredOn(row -> row.kind() == ReadKind.SUBJECT_ACCESS)
         .extracting(ListRows.AccessLogRow::part)
         .containsExactlyInAnyOrder(
             "search", "preparing a bundle", "bundle downloaded", "redacted copy downloaded");

@@ -96,7 +96,7 @@ class HistoryImportTest {
       HistoryContents contents, TableFile file, Map<ColumnText, String> values, String... options) {
     return done(
         history()
-            .importer(panel.who("manager"), contents)
+            .importer(panel.user("manager"), contents)
             .orElseThrow()
             .confirm(file, new ImportChoices(Map.of(), values, Set.of(options))));
   }
@@ -110,7 +110,7 @@ class HistoryImportTest {
   }
 
   private List<PastReviewView> all() {
-    return history().list(panel.who("manager"), false, 1).orElseThrow().rows();
+    return history().list(panel.user("manager"), false, 1).orElseThrow().rows();
   }
 
   private PastReviewView view(String reference) {
@@ -127,14 +127,14 @@ class HistoryImportTest {
   private ReviewSummaries summaries(String person) {
     return new QueryRunner(
             panel.db().store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
-        .read(panel.who(person), request -> new ReviewSummaryQuery(request).read())
+        .read(panel.user(person), request -> new ReviewSummaryQuery(request).read())
         .orElseThrow();
   }
 
   @Test
   void saves_nothing_if_the_history_changed_after_it_was_read() throws Exception {
     TableFile file = csv("Ref,Type,Referred\nRR 03/24,rapid,1/4/2024\n");
-    TableImport late = history().importer(panel.who("manager"), REVIEWS).orElseThrow();
+    TableImport late = history().importer(panel.user("manager"), REVIEWS).orElseThrow();
     assertThat(save(REVIEWS, file, Map.of()).saved()).isTrue();
 
     assertThat(late.confirm(file, new ImportChoices(Map.of(), Map.of(), Set.of())))
@@ -378,8 +378,8 @@ class HistoryImportTest {
     assertThat(review.imported()).isTrue();
     assertThat(review.actions().stream().map(action -> action.isOverdue(now.day())))
         .containsExactly(true, false);
-    assertThat(history().withOpenActions(panel.who("manager")).orElseThrow()).hasSize(1);
-    assertThat(history().withOpenActions(panel.who("nurse"))).isEmpty();
+    assertThat(history().withOpenActions(panel.user("manager")).orElseThrow()).hasSize(1);
+    assertThat(history().withOpenActions(panel.user("nurse"))).isEmpty();
     assertThat(review.actions().get(1).onTime()).contains(false);
     assertThat(review.actions().get(1).effect()).isPresent();
     assertThat(now.asAt(LocalDate.of(2025, 3, 31)).reviews().get(0).actions().get(1).effect())
@@ -390,9 +390,9 @@ class HistoryImportTest {
     assertThat(rowsIn("outbox") + rowsIn("due") + rowsIn("case_action")).isZero();
     assertThat(summaries("nurse").mayOpen(review)).isFalse();
     assertThat(summaries("nurse").forDisplay(review).reference()).isEqualTo("Past review");
-    assertThat(history().view(panel.who("nurse"), review.subject())).isEmpty();
-    assertThat(history().list(panel.who("nurse"), false, 1)).isEmpty();
-    assertThat(history().importer(panel.who("nurse"), REVIEWS)).isEmpty();
+    assertThat(history().view(panel.user("nurse"), review.subject())).isEmpty();
+    assertThat(history().list(panel.user("nurse"), false, 1)).isEmpty();
+    assertThat(history().importer(panel.user("nurse"), REVIEWS)).isEmpty();
   }
 
   @Test
@@ -417,7 +417,7 @@ class HistoryImportTest {
     done(removeAll(1));
     assertThat(rowsIn("past_review") + rowsIn("past_item")).isZero();
     PeopleHistory trail =
-        panel.casework().auditTrail().ofPartnership(panel.who("manager")).orElseThrow();
+        panel.casework().auditTrail().ofPartnership(panel.user("manager")).orElseThrow();
     assertThat(trail.entries())
         .extracting(entry -> trail.entryFormatter().of(entry).title())
         .contains("History imported: 2 rows for 2 past reviews", "History removed: 1 past review");
@@ -427,7 +427,7 @@ class HistoryImportTest {
       String person, String review, Optional<String> item, String reason) {
     return history()
         .remove(
-            panel.who(person),
+            panel.user(person),
             new HistoryCommand.RemoveHistory(review, item, reason),
             CommandOptions.now());
   }
@@ -435,7 +435,7 @@ class HistoryImportTest {
   private Outcome<Integer> removeAll(int reviews) {
     return history()
         .removeAll(
-            panel.who("manager"),
+            panel.user("manager"),
             new HistoryCommand.RemoveAllHistory(reviews, "We will start again."),
             CommandOptions.now());
   }
@@ -444,7 +444,7 @@ class HistoryImportTest {
     return panel
         .casework()
         .subjectAccess()
-        .search(panel.who("manager"), new PersonQuery(List.of("Zoe Reed"), Optional.empty()), 1)
+        .search(panel.user("manager"), new PersonQuery(List.of("Zoe Reed"), Optional.empty()), 1)
         .orElseThrow()
         .results()
         .rows()

@@ -40,7 +40,7 @@ class ReviewSummaryQueryTest {
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
     String reference =
-        done(panel.casework().cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+        done(panel.casework().cases().refer(panel.user("officer"), referral, CommandOptions.now()))
             .reference();
     panel.onCase(
         "manager",
@@ -59,7 +59,7 @@ class ReviewSummaryQueryTest {
   private static ReviewSummaries read(PanelFixture panel, String person) {
     return new QueryRunner(
             panel.db().store(), new ReferenceDataCache(new StubPolicyTextService()), panel::now)
-        .read(panel.who(person), request -> new ReviewSummaryQuery(request).read())
+        .read(panel.user(person), request -> new ReviewSummaryQuery(request).read())
         .orElseThrow();
   }
 
@@ -74,7 +74,7 @@ class ReviewSummaryQueryTest {
             .casework()
             .actions()
             .report(
-                later.who("manager"),
+                later.user("manager"),
                 reference,
                 new ActionReportCommand.ReportAction(
                     "action-1", ActionPlanEvent.ActionReported.Progress.DONE, "It is in use."),
@@ -107,7 +107,7 @@ class ReviewSummaryQueryTest {
             .casework()
             .access()
             .execute(
-                panel.who("manager"),
+                panel.user("manager"),
                 reference,
                 new AccessCommand.DeclareConflict(new PersonId("nurse"), "A neighbour."),
                 CommandOptions.now()));

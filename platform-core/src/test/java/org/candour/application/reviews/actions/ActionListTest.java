@@ -53,7 +53,10 @@ class ActionListTest {
               Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
               Map.of("summary", new Value.Text("A fall.")));
       String reference =
-          done(panel.casework().cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+          done(panel
+                  .casework()
+                  .cases()
+                  .refer(panel.user("officer"), referral, CommandOptions.now()))
               .reference();
       Agreed all = new Agreed(panel, reference);
       panel.onCase(
@@ -76,15 +79,15 @@ class ActionListTest {
     }
 
     List<String> seenBy(String person, ActionSearchCriteria criteria) {
-      return panel.casework().actions().list(panel.who(person), criteria, 1).rows().stream()
-          .map(view -> view.action().what().words())
+      return panel.casework().actions().list(panel.user(person), criteria, 1).rows().stream()
+          .map(view -> view.action().description().displayText())
           .toList();
     }
 
     /** Returns the actions on this person's work list. */
     List<ListRows.WorkRow> listed(String person) {
       ListRows.WorkFilter workFilter = new ListRows.WorkFilter(true, ListRows.WorkFilter.Due.ALL);
-      return panel.casework().lists().work(panel.who(person), workFilter, 1).due().rows().stream()
+      return panel.casework().lists().work(panel.user(person), workFilter, 1).due().rows().stream()
           .filter(
               row ->
                   row.task().filter(task -> task.kind() == ListRows.Task.Kind.ACTION).isPresent())
@@ -96,7 +99,7 @@ class ActionListTest {
     }
 
     Optional<ActionView> action(String person, String action) {
-      return panel.casework().actions().view(panel.who(person), reference, action);
+      return panel.casework().actions().view(panel.user(person), reference, action);
     }
 
     Outcome<ActionView> reports(String person, String action, Progress progress) {
@@ -104,7 +107,7 @@ class ActionListTest {
           .casework()
           .actions()
           .report(
-              panel.who(person),
+              panel.user(person),
               reference,
               new ActionReportCommand.ReportAction(
                   action, progress, "All teachers know the number."),
@@ -122,16 +125,20 @@ class ActionListTest {
     assertEquals(List.of(ownActionText), all.seenBy("teacher", ActionSearchCriteria.open()));
     assertEquals(List.of(), all.seenBy("clerk", ActionSearchCriteria.open()));
     assertTrue(
-        all.panel().casework().cases().view(all.panel().who("teacher"), all.reference()).isEmpty());
+        all.panel()
+            .casework()
+            .cases()
+            .view(all.panel().user("teacher"), all.reference())
+            .isEmpty());
     ActionView seen = all.action("teacher", "action-1").orElseThrow();
     assertEquals(Optional.empty(), seen.recommendation());
     assertFalse(seen.inCase());
     for (String other : List.of("manager", "officer", "teacher", "clerk", "director")) {
       for (String action : List.of("action-1", "action-2")) {
-        String words = action.equals("action-1") ? ownActionText : "Answer within an hour.";
+        String text = action.equals("action-1") ? ownActionText : "Answer within an hour.";
         assertEquals(
             all.action(other, action).isPresent(),
-            all.seenBy(other, ActionSearchCriteria.open()).contains(words),
+            all.seenBy(other, ActionSearchCriteria.open()).contains(text),
             other + " " + action);
       }
     }
@@ -145,7 +152,7 @@ class ActionListTest {
     for (String person : List.of("manager", "officer", "teacher")) {
       assertEquals(
           Stream.of("action-2", "action-1").flatMap(id -> all.action(person, id).stream()).toList(),
-          all.panel().casework().actions().listAll(all.panel().who(person), any),
+          all.panel().casework().actions().listAll(all.panel().user(person), any),
           person);
     }
   }
@@ -162,7 +169,7 @@ class ActionListTest {
           db.get(tx -> tx.cases().byReference(db.here(), other.reference())).orElseThrow().id();
       assertTrue(
           db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
-              .anyMatch(row -> row.what() == ReadKind.ACTIONS));
+              .anyMatch(row -> row.kind() == ReadKind.ACTIONS));
     }
   }
 
@@ -243,7 +250,7 @@ class ActionListTest {
         db.get(tx -> tx.requests().reads(db.here(), id, 1)).stream()
             .anyMatch(
                 row ->
-                    row.what() == ReadKind.ACTIONS
+                    row.kind() == ReadKind.ACTIONS
                         && row.person().equals(new PersonId("teacher"))));
   }
 

@@ -73,7 +73,7 @@ class OverdueActionsTest {
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("Alex fell.")));
     String reference =
-        done(casework.cases().refer(panel.who("officer"), referral, CommandOptions.now()))
+        done(casework.cases().refer(panel.user("officer"), referral, CommandOptions.now()))
             .reference();
     ActionCommand.AgreeActions actions =
         new ActionCommand.AgreeActions(
@@ -84,7 +84,7 @@ class OverdueActionsTest {
             List.of(
                 new ActionCommand.AgreeActions.Agreed(
                     "Ring the police on the same day.", "schools", Optional.empty(), TUESDAY)));
-    done(casework.cases().execute(panel.who("manager"), reference, actions, CommandOptions.now()));
+    done(casework.cases().execute(panel.user("manager"), reference, actions, CommandOptions.now()));
 
     notifications(db, cache, TUESDAY);
     String inCase = " (" + reference + ")";

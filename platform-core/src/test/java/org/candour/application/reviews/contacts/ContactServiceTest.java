@@ -40,7 +40,7 @@ class ContactServiceTest {
   private record Scenario(Casework casework, TenantUser unit, String reference) {
     static Scenario on(TestStore db) {
       Casework casework = RequestedReturnsFixture.referred(db).casework();
-      TenantUser unit = RequestedReturnsFixture.who(db, "ann");
+      TenantUser unit = RequestedReturnsFixture.user(db, "ann");
       Value yes = new Value.YesNo(true);
       ReferralCommand.Refer referral =
           new ReferralCommand.Refer(
@@ -88,14 +88,14 @@ class ContactServiceTest {
                         "date-to-avoid",
                         new Value.Moment(new OnDate(LocalDate.of(2025, 5, 6))))))
             .history();
-    long place = history.get(history.size() - 1).place();
+    long sequence = history.get(history.size() - 1).sequence();
     assertThat(scenario.contacts().people().get(0).detail("date-to-avoid")).contains("6 May 2025");
 
     scenario.execute(
         new ErasureCommand.Erase(
             List.of(
-                new ErasureCommand.Erase.Answer(place, "telephone"),
-                new ErasureCommand.Erase.Answer(place, "date-to-avoid")),
+                new ErasureCommand.Erase.Answer(sequence, "telephone"),
+                new ErasureCommand.Erase.Answer(sequence, "date-to-avoid")),
             "Asked to."));
 
     assertThat(scenario.contacts().people().get(0).details().values())
@@ -125,7 +125,7 @@ class ContactServiceTest {
   void is_found_by_an_agency_contact_only_once_they_are_named_as_the_lead(TestStore db) {
     new PanelFixture(db, TestStore.NOW).appoint("officer", "police", "agency", Optional.empty());
     Scenario scenario = Scenario.on(db);
-    TenantUser officer = RequestedReturnsFixture.who(db, "officer");
+    TenantUser officer = RequestedReturnsFixture.user(db, "officer");
     assertThat(scenario.casework().contacts().view(officer, scenario.reference())).isEmpty();
 
     scenario.execute(new ContactCommand.NameFamilyContact(officer.person()));

@@ -42,7 +42,7 @@ class LetterheadServiceTest {
     return at.casework()
         .letterhead()
         .save(
-            at.who(person),
+            at.user(person),
             new LetterheadService.Update("Tŷ Gwyn,\r\n\r\nNorthtown", telephone, "", logo, remove));
   }
 
@@ -60,7 +60,7 @@ class LetterheadServiceTest {
     GeneratedPaper paper =
         at.casework()
             .reports()
-            .paper(at.who("manager"), at.decided().reference(), ReportFixture.REVIEW)
+            .paper(at.user("manager"), at.decided().reference(), ReportFixture.REVIEW)
             .orElseThrow();
 
     assertThat(paper.letterhead().orElseThrow().contact())
@@ -110,6 +110,7 @@ class LetterheadServiceTest {
           .containsExactly("telephone", "logo");
     }
     assertThat(save(at, "nurse", "", Optional.empty(), false)).isInstanceOf(Outcome.Refused.class);
-    assertThat(at.casework().letterhead().find(at.who("manager"))).contains(LetterheadRow.notSet());
+    assertThat(at.casework().letterhead().find(at.user("manager")))
+        .contains(LetterheadRow.notSet());
   }
 }

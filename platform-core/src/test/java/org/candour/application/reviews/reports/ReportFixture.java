@@ -87,18 +87,18 @@ public record ReportFixture(DecidedCase decided, Framework framework) {
         decided.at()::now);
   }
 
-  public TenantUser who(String person) {
-    return decided.at().who(person);
+  public TenantUser user(String person) {
+    return decided.at().user(person);
   }
 
   ReportView view(String person) {
-    return casework().reports().view(who(person), decided.reference(), REVIEW).orElseThrow();
+    return casework().reports().view(user(person), decided.reference(), REVIEW).orElseThrow();
   }
 
   Outcome<ReportView> execute(String person, ReportCommand command) {
     return casework()
         .reports()
-        .execute(who(person), decided.reference(), command, CommandOptions.now());
+        .execute(user(person), decided.reference(), command, CommandOptions.now());
   }
 
   Outcome<ReportView> save(String person, String section, String text, long revision) {

@@ -49,15 +49,15 @@ class ReportServiceTest {
   }
 
   private static List<ReportTask.Kind> tasks(ReportFixture at, String person) {
-    return at.casework().reports().tasks(at.who(person)).stream().map(ReportTask::kind).toList();
+    return at.casework().reports().tasks(at.user(person)).stream().map(ReportTask::kind).toList();
   }
 
-  private static long placeOf(ReportFixture at, Class<?> kind) {
+  private static long sequenceOf(ReportFixture at, Class<?> kind) {
     return at.view("manager").caseView().history().stream()
-        .filter(entry -> kind.isInstance(entry.what()))
+        .filter(entry -> kind.isInstance(entry.event()))
         .findFirst()
         .orElseThrow()
-        .place();
+        .sequence();
   }
 
   @Test
@@ -114,9 +114,9 @@ class ReportServiceTest {
     assertThat(
             at.casework()
                 .reports()
-                .paper(at.who("manager"), at.decided().reference(), REVIEW)
+                .paper(at.user("manager"), at.decided().reference(), REVIEW)
                 .orElseThrow()
-                .says())
+                .passages())
         .filteredOn(Passage.Picture.class::isInstance)
         .singleElement()
         .asString()
@@ -167,7 +167,7 @@ class ReportServiceTest {
   private static List<String> covered(ReportFixture at, String person) {
     return at.casework()
         .reports()
-        .coveredQuestions(at.who(person), at.decided().reference(), REVIEW);
+        .coveredQuestions(at.user(person), at.decided().reference(), REVIEW);
   }
 
   @Test
@@ -269,7 +269,7 @@ class ReportServiceTest {
     GeneratedPaper paper =
         at.casework()
             .reports()
-            .paper(at.who("nurse"), at.decided().reference(), REVIEW)
+            .paper(at.user("nurse"), at.decided().reference(), REVIEW)
             .orElseThrow();
     assertThat(paper.marking()).doesNotContain("DRAFT");
     assertThat(paper.toString()).contains("Signed off by director");
@@ -327,7 +327,7 @@ class ReportServiceTest {
     assertThat(
             at.casework()
                 .reports()
-                .paper(at.who("manager"), at.decided().reference(), REVIEW)
+                .paper(at.user("manager"), at.decided().reference(), REVIEW)
                 .orElseThrow()
                 .marking())
         .contains("DRAFT");
@@ -344,7 +344,9 @@ class ReportServiceTest {
             "manager",
             at.decided().reference(),
             new CorrectionCommand.Correct(
-                placeOf(at, ReviewEvent.ReviewOpened.class), "summary", new Value.Text("A push.")));
+                sequenceOf(at, ReviewEvent.ReviewOpened.class),
+                "summary",
+                new Value.Text("A push.")));
 
     ReportView report = at.view("manager");
     assertThat(section(report, "facts").text()).isEqualTo("A fall.");
@@ -366,16 +368,16 @@ class ReportServiceTest {
             new ErasureCommand.Erase(
                 List.of(
                     new ErasureCommand.Erase.Answer(
-                        placeOf(at, ReviewEvent.ReviewOpened.class), "summary"),
+                        sequenceOf(at, ReviewEvent.ReviewOpened.class), "summary"),
                     new ErasureCommand.Erase.Answer(
-                        placeOf(at, ReportEvent.ReportSectionSaved.class),
+                        sequenceOf(at, ReportEvent.ReportSectionSaved.class),
                         ReportEvent.ReportSectionSaved.TEXT)),
                 "Recorded in error."));
 
     assertThat(
             at.casework()
                 .reports()
-                .paper(at.who("manager"), at.decided().reference(), REVIEW)
+                .paper(at.user("manager"), at.decided().reference(), REVIEW)
                 .orElseThrow()
                 .toString())
         .doesNotContain("A fall.", "Nothing was shared.");
@@ -388,16 +390,16 @@ class ReportServiceTest {
 
     assertThat(refusal(at.save("nurse", "facts", "Mine.", 0)))
         .containsExactly(Reason.Kind.AUTHORITY);
-    assertThat(at.casework().reports().view(at.who("officer"), at.decided().reference(), REVIEW))
+    assertThat(at.casework().reports().view(at.user("officer"), at.decided().reference(), REVIEW))
         .isEmpty();
     assertThat(at.save("officer", "facts", "Mine.", 0)).isInstanceOf(Outcome.NotFound.class);
     assertThat(
             at.casework()
                 .cases()
-                .view(at.who("officer"), at.decided().reference())
+                .view(at.user("officer"), at.decided().reference())
                 .orElseThrow()
                 .history())
-        .noneMatch(entry -> entry.what() instanceof ReportEvent);
+        .noneMatch(entry -> entry.event() instanceof ReportEvent);
   }
 
   @Test

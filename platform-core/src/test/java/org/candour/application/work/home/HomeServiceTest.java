@@ -42,7 +42,7 @@ class HomeServiceTest {
       new CaseListFilter("", new ReviewFilter("rapid", "", "review"));
 
   private static HomeView home(PanelFixture at, String person) {
-    return at.casework().home().view(at.who(person)).orElseThrow();
+    return at.casework().home().view(at.user(person)).orElseThrow();
   }
 
   private static List<String> outcomes(Casework casework, TenantUser user) {
@@ -62,7 +62,7 @@ class HomeServiceTest {
             Map.of("summary", new Value.Text("A fall.")));
     String reference =
         PanelFixture.done(
-                at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+                at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
             .reference();
     at.onCase("manager", reference, RequestedReturnsFixture.ASK);
     at.onCase(
@@ -118,9 +118,9 @@ class HomeServiceTest {
     PanelFixture at = PanelFixture.appointed(db);
     asked(at);
     HomeService home = at.casework().home();
-    home.viewWithAttention(at.who("manager"));
+    home.viewWithAttention(at.user("manager"));
 
-    List<String> sent = StatementRecorder.during(() -> home.viewWithAttention(at.who("manager")));
+    List<String> sent = StatementRecorder.during(() -> home.viewWithAttention(at.user("manager")));
 
     // Each transaction begins by checking the version of the reference data.
     assertThat(sent).filteredOn(sql -> sql.contains("max(version) from framework")).hasSize(1);
@@ -143,7 +143,7 @@ class HomeServiceTest {
   @Test
   void a_task_without_a_due_date_is_listed_for_its_owner_until_it_is_done(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     assertThat(asked.casework().home().view(ann).orElseThrow().tasks().undated())
         .extracting(task -> task.row().step())
         .contains("returns");
@@ -166,7 +166,7 @@ class HomeServiceTest {
     asked(decided.at());
 
     for (String person : List.of("manager", "nurse")) {
-      TenantUser user = decided.at().who(person);
+      TenantUser user = decided.at().user(person);
       assertThat(outcomes(casework, user)).contains("review");
       assertThat(casework.lists().cases(user, DECIDED, 1).rows())
           .extracting(ListRows.CaseRow::reference)
@@ -178,7 +178,7 @@ class HomeServiceTest {
   void an_asked_agency_learns_neither_stage_nor_outcome(TestStore db) {
     DecidedCase decided = DecidedCase.on(db);
     Casework casework = decided.at().casework();
-    TenantUser officer = decided.at().who("officer");
+    TenantUser officer = decided.at().user("officer");
 
     assertThat(casework.lists().cases(officer, "", 1).rows())
         .singleElement()
@@ -194,7 +194,7 @@ class HomeServiceTest {
             db.store(),
             new ReferenceDataCache(new StubPolicyTextService(Northshire.declaring())),
             () -> decided.at().now());
-    TenantUser director = decided.at().who("director");
+    TenantUser director = decided.at().user("director");
     assertThat(outcomes(declaring, director)).isEmpty();
     assertThat(declaring.lists().cases(director, DECIDED, 1).total()).isZero();
     assertThat(declaring.home().view(director).orElseThrow().reviews().rows()).isEmpty();
@@ -215,13 +215,13 @@ class HomeServiceTest {
   @Test
   void a_conflict_of_interest_removes_the_review_from_the_home_page(TestStore db) {
     RequestedReturnsFixture asked = RequestedReturnsFixture.on(db);
-    TenantUser ben = RequestedReturnsFixture.who(db, "ben");
+    TenantUser ben = RequestedReturnsFixture.user(db, "ben");
     RequestedReturnsFixture.done(
         asked
             .casework()
             .access()
             .execute(
-                RequestedReturnsFixture.who(db, "ann"),
+                RequestedReturnsFixture.user(db, "ann"),
                 asked.reference(),
                 new AccessCommand.DeclareConflict(ben.person(), "A neighbour."),
                 CommandOptions.now()));
@@ -236,7 +236,7 @@ class HomeServiceTest {
   void a_row_that_an_earlier_release_left_behind_is_not_shown_and_is_rebuilt(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
     String reference = asked(at);
-    TenantUser manager = at.who("manager");
+    TenantUser manager = at.user("manager");
     ReviewProgressRow stale =
         new ReviewProgressRow(
             "review-1",
@@ -281,12 +281,12 @@ class HomeServiceTest {
   @Test
   void a_contact_goes_straight_to_a_request_only_if_it_is_their_only_one(TestStore db) {
     PanelFixture at = PanelFixture.appointed(db);
-    TenantUser officer = at.who("officer");
+    TenantUser officer = at.user("officer");
     assertThat(at.casework().home().soleRequest(officer)).isEmpty();
 
     String first = asked(at);
     assertThat(at.casework().home().soleRequest(officer)).contains(first);
-    assertThat(at.casework().home().soleRequest(at.who("inspector"))).isEmpty();
+    assertThat(at.casework().home().soleRequest(at.user("inspector"))).isEmpty();
 
     asked(at);
     assertThat(at.casework().home().soleRequest(officer)).isEmpty();

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HomeStatementsTest {
   private static List<String> repeated(PanelFixture at, String person) {
     HomeService home = at.casework().home();
-    home.viewWithAttention(at.who(person));
-    return StatementRecorder.during(() -> home.viewWithAttention(at.who(person)));
+    home.viewWithAttention(at.user(person));
+    return StatementRecorder.during(() -> home.viewWithAttention(at.user(person)));
   }
 
   private static String toConfirm(PanelFixture at) {
@@ -104,13 +104,13 @@ class HomeStatementsTest {
         at.casework()
             .access()
             .execute(
-                at.who("manager"),
+                at.user("manager"),
                 toConfirm(at),
                 new AccessCommand.DeclareConflict(new PersonId("nurse"), "A neighbour."),
                 CommandOptions.now()));
 
     assertThat(repeated(at, "nurse")).hasSameSizeAs(forTwo).hasSizeLessThanOrEqualTo(22);
-    assertThat(at.casework().home().view(at.who("nurse")).orElseThrow().pending().records())
+    assertThat(at.casework().home().view(at.user("nurse")).orElseThrow().pending().records())
         .extracting(ListRows.ToConfirm::reference)
         .containsExactlyInAnyOrderElementsOf(open);
   }
@@ -126,7 +126,7 @@ class HomeStatementsTest {
     List<List<ActionItem>> lists =
         queries
             .read(
-                at.who("manager"),
+                at.user("manager"),
                 request -> {
                   AssignedActionQuery actions = AssignedActionQuery.withOverdue(request);
                   return List.of(actions.all(), actions.overdue());

@@ -95,7 +95,7 @@ class ReminderScheduleTest {
         reviews,
         framework.escalationPaths(),
         framework.rules(),
-        framework.appointmentAsks(),
+        framework.appointmentQuestions(),
         framework.duties(),
         framework.occasions(),
         framework.papers(),
@@ -131,7 +131,7 @@ class ReminderScheduleTest {
         done(first
                 .cases()
                 .refer(
-                    panel.who("officer"),
+                    panel.user("officer"),
                     new ReferralCommand.Refer(
                         "rapid",
                         "police",
@@ -144,7 +144,7 @@ class ReminderScheduleTest {
             new ProgressCommand.DoStep(
                 "review-1", "request", Optional.empty(), Optional.empty(), Map.of()),
             new AgencyCommand.NameAgencies("review-1", Set.of("police")))) {
-      done(first.cases().execute(panel.who("manager"), reference, command, CommandOptions.now()));
+      done(first.cases().execute(panel.user("manager"), reference, command, CommandOptions.now()));
     }
     Map<String, List<String>> all = new TreeMap<>();
     for (int day = 19; day <= 40; day++) {

@@ -53,7 +53,7 @@ class SearchResultsTest {
   @Test
   void finds_minutes_only_for_those_who_may_read_them(TestStore db) {
     SearchScenario at = SearchScenario.on(db);
-    TenantUser member = at.panel().who("nurse");
+    TenantUser member = at.panel().user("nurse");
     at.minute(at.reference(), "The neighbour, Mrs Quill, is thought to drink.");
     assertThat(references(search(at, at.manager(), "quill", 1))).containsExactly(at.reference());
     assertThat(search(at, member, "quill", 1).cases().total()).as("a draft").isZero();
@@ -63,7 +63,7 @@ class SearchResultsTest {
     ListRows.CaseRow row = search(at, member, "quill", 1).cases().rows().get(0);
     assertThat(row.found().orElseThrow().source()).isEqualTo(ListRows.Found.Source.MINUTES);
     for (TenantUser outsider :
-        List.of(at.panel().who("officer"), at.conflictedColleague(at.reference()))) {
+        List.of(at.panel().user("officer"), at.conflictedColleague(at.reference()))) {
       SearchResults results = search(at, outsider, "quill", 1);
       assertThat(results.cases().total() + results.meetings().total()).isZero();
     }
@@ -93,7 +93,7 @@ class SearchResultsTest {
     SearchScenario at = SearchScenario.on(db);
     at.note("nurse", at.reference(), "Ring Mrs Quill.");
 
-    assertThat(references(search(at, at.panel().who("nurse"), "quill", 1)))
+    assertThat(references(search(at, at.panel().user("nurse"), "quill", 1)))
         .containsExactly(at.reference());
     assertThat(search(at, at.manager(), "quill", 1).cases().total()).isZero();
   }
@@ -116,11 +116,11 @@ class SearchResultsTest {
     search(at, at.manager(), "quill", 1);
 
     assertThat(at.accessLog(found))
-        .extracting(ListRows.AccessLogRow::what)
+        .extracting(ListRows.AccessLogRow::kind)
         .contains(ReadKind.SEARCH);
     assertThat(at.accessLog(found).toString()).doesNotContainIgnoringCase("quill");
     assertThat(at.accessLog(at.reference()))
-        .extracting(ListRows.AccessLogRow::what)
+        .extracting(ListRows.AccessLogRow::kind)
         .doesNotContain(ReadKind.SEARCH);
   }
 }

@@ -42,6 +42,6 @@ class CaseBrowsingTest {
   }
 
   private static ListRows.Page<ListRows.CaseRow> page(PanelFixture at, String person, int number) {
-    return at.casework().lists().browse(at.who(person), number).orElseThrow().cases();
+    return at.casework().lists().browse(at.user(person), number).orElseThrow().cases();
   }
 }

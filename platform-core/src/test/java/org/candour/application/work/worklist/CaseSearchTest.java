@@ -32,7 +32,7 @@ class CaseSearchTest {
         at.casework()
             .cases()
             .refer(
-                RequestedReturnsFixture.who(at.db(), "ann"),
+                RequestedReturnsFixture.user(at.db(), "ann"),
                 new ReferralCommand.Refer(
                     "rapid",
                     "council",
@@ -51,7 +51,7 @@ class CaseSearchTest {
     return at
         .casework()
         .lists()
-        .find(RequestedReturnsFixture.who(at.db(), person), typed, 1)
+        .find(RequestedReturnsFixture.user(at.db(), person), typed, 1)
         .rows()
         .stream()
         .map(ListRows.CaseRow::reference)
@@ -89,11 +89,11 @@ class CaseSearchTest {
     ListRows.CaseRow row =
         at.casework()
             .lists()
-            .find(RequestedReturnsFixture.who(db, "ann"), "stairs", 1)
+            .find(RequestedReturnsFixture.user(db, "ann"), "stairs", 1)
             .rows()
             .get(0);
     assertEquals("ZO", row.initials());
-    assertEquals(3, row.found().orElseThrow().place());
+    assertEquals(3, row.found().orElseThrow().sequence());
   }
 
   @Test
@@ -120,9 +120,9 @@ class CaseSearchTest {
     assertEquals(List.of(), found(at, "officer", "zoe"));
     assertEquals(List.of(), found(at, "officer", "stairs"));
     Facts facts = new Facts(Map.of("name", new Value.Text("zoe obrien")));
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     assertEquals(1, at.casework().lists().referredBefore(ann, facts).size());
-    TenantUser other = RequestedReturnsFixture.who(db, "officer");
+    TenantUser other = RequestedReturnsFixture.user(db, "officer");
     assertEquals(List.of(), at.casework().lists().referredBefore(other, facts));
   }
 
@@ -135,7 +135,7 @@ class CaseSearchTest {
         at.casework()
             .cases()
             .execute(
-                RequestedReturnsFixture.who(db, "ann"),
+                RequestedReturnsFixture.user(db, "ann"),
                 zoe.reference(),
                 new ErasureCommand.Erase(
                     List.of(new ErasureCommand.Erase.Answer(2, "name")),
@@ -151,7 +151,7 @@ class CaseSearchTest {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
     CaseView zoe = refer(at, "Zoë O’Brien", "She fell.");
     db.clearSubject(zoe.id());
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     Facts facts = new Facts(Map.of("name", new Value.Text("zoe obrien")));
     assertEquals(List.of(), at.casework().lists().referredBefore(ann, facts));
     PartnershipService start = at.casework().partnerships();

@@ -35,13 +35,13 @@ class ChangedCasesTest {
             "police",
             Map.of("child", new Value.YesNo(true), "abuse", new Value.YesNo(true)),
             Map.of("summary", new Value.Text("A fall.")));
-    return done(at.casework().cases().refer(at.who("officer"), referral, CommandOptions.now()))
+    return done(at.casework().cases().refer(at.user("officer"), referral, CommandOptions.now()))
         .reference();
   }
 
   private static ListRows.WithCursor<List<ListRows.CaseRow>> read(
       PanelFixture at, String person, ChangeCursor from) {
-    return at.casework().lists().changed(at.who(person), from);
+    return at.casework().lists().changed(at.user(person), from);
   }
 
   private static ChangeCursor cursor(ListRows.WithCursor<?> answer) {
@@ -73,7 +73,7 @@ class ChangedCasesTest {
     var next = read(panel, "manager", cursor(all));
     assertEquals(List.of(firstReference, two), references(next));
     assertEquals(List.of(), references(read(panel, "manager", cursor(next))));
-    var page = panel.casework().lists().casesWithCursor(panel.who("manager"), "", 1);
+    var page = panel.casework().lists().casesWithCursor(panel.user("manager"), "", 1);
     assertEquals(2, page.cases().total());
     records(panel, firstReference);
     assertEquals(List.of(firstReference), references(read(panel, "manager", cursor(page))));

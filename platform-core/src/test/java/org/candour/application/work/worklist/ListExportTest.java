@@ -45,7 +45,7 @@ class ListExportTest {
   void has_every_case_once_the_newest_first_and_those_of_a_reference(TestStore db)
       throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     BulkCaseInserter.openCases(db, 0, 2_300);
     List<String> references = column(at.casework().lists().casesFile(ann, "", List.of()), 0);
     assertEquals(2_301, new HashSet<>(references).size());
@@ -67,7 +67,7 @@ class ListExportTest {
   @Test
   void has_every_deadline_once_even_when_many_share_a_timestamp(TestStore db) throws IOException {
     RequestedReturnsFixture at = RequestedReturnsFixture.referred(db);
-    TenantUser ann = RequestedReturnsFixture.who(db, "ann");
+    TenantUser ann = RequestedReturnsFixture.user(db, "ann");
     List<DueRow> rows =
         IntStream.range(0, 2_500)
             .mapToObj(
@@ -101,11 +101,11 @@ class ListExportTest {
     PanelFixture at = PanelFixture.appointed(db);
     String reference = DecidedCase.referred(at);
     at.holds("head", "schools");
-    TenantUser head = at.who("head");
+    TenantUser head = at.user("head");
     assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of())));
     assertEquals(List.of(), rows(at.casework().lists().casesFile(head, "", List.of(reference))));
     assertFalse(rows(at.casework().lists().dueFile(head, ALL)).toString().contains(reference));
-    TenantUser manager = at.who("manager");
+    TenantUser manager = at.user("manager");
     assertEquals(1, rows(at.casework().lists().casesFile(manager, "", List.of())).size());
     assertTrue(rows(at.casework().lists().dueFile(manager, ALL)).toString().contains(reference));
   }

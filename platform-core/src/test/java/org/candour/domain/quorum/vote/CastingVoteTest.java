@@ -60,7 +60,8 @@ class CastingVoteTest {
           evaluate(casting(chair, AYE), How.SECOND_VOTE, Optional.of(chair), "ordinary");
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(
-          "Carried: 1 for, 1 against, a tie, settled by the chair's casting vote.", verdict.says());
+          "Carried: 1 for, 1 against, a tie, settled by the chair's casting vote.",
+          verdict.message());
       assertEquals(List.of(), verdict.refused());
     }
 
@@ -77,7 +78,7 @@ class CastingVoteTest {
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
           "Not carried: 1 for, 1 against, a tie. The chair has not used their casting vote.",
-          verdict.says());
+          verdict.message());
     }
 
     @Test
@@ -87,7 +88,7 @@ class CastingVoteTest {
       assertEquals(State.NOT_CARRIED, verdict.state());
       assertEquals(
           List.of("Only the chair has a casting vote."),
-          verdict.refused().stream().map(Reason::says).toList());
+          verdict.refused().stream().map(Reason::message).toList());
     }
 
     @Test
@@ -95,7 +96,8 @@ class CastingVoteTest {
       VoteVerdict verdict =
           evaluate(casting(chair, AYE), How.SECOND_VOTE, Optional.of(chair), "financial");
       assertEquals(State.NOT_CARRIED, verdict.state());
-      assertTrue(verdict.says().endsWith("The chair has no casting vote on financial business."));
+      assertTrue(
+          verdict.message().endsWith("The chair has no casting vote on financial business."));
       assertEquals(1, verdict.refused().size());
     }
 
@@ -109,7 +111,7 @@ class CastingVoteTest {
               "ordinary");
       assertEquals(State.CARRIED, verdict.state());
       assertEquals(
-          "There is no tie, so there is no casting vote.", verdict.refused().get(0).says());
+          "There is no tie, so there is no casting vote.", verdict.refused().get(0).message());
     }
 
     @Test
@@ -137,7 +139,7 @@ class CastingVoteTest {
           evaluate(casting(chair, AYE), How.OWN_VOTE, Optional.of(chair), "ordinary")
               .refused()
               .get(0)
-              .says());
+              .message());
     }
   }
 
@@ -149,7 +151,8 @@ class CastingVoteTest {
     assertTrue(castingVote.givesSecondVote(Optional.empty(), grave(true)));
     assertFalse(castingVote.givesSecondVote(Optional.empty(), grave(false)));
     assertFalse(castingVote.givesSecondVote(Optional.empty(), Facts.none()));
-    assertTrue(castingVote.words().endsWith("and in some cases only."), castingVote.words());
+    assertTrue(
+        castingVote.displayText().endsWith("and in some cases only."), castingVote.displayText());
   }
 
   private static Facts grave(boolean yes) {
@@ -171,7 +174,7 @@ class CastingVoteTest {
                 Optional.of(away.person()),
                 Optional.empty()));
     assertEquals(State.NOT_CARRIED, verdict.state());
-    assertTrue(verdict.says().endsWith("The chair is not in the room."));
+    assertTrue(verdict.message().endsWith("The chair is not in the room."));
   }
 
   @Test
@@ -179,6 +182,6 @@ class CastingVoteTest {
     VoteVerdict verdict =
         casting(chair, AYE).evaluate(new Majority(Electorate.members(), Majority.Among.VOTING));
     assertEquals(State.NOT_CARRIED, verdict.state());
-    assertEquals("There is no casting vote in this group.", verdict.refused().get(0).says());
+    assertEquals("There is no casting vote in this group.", verdict.refused().get(0).message());
   }
 }

@@ -53,14 +53,14 @@ class HurdlesTest {
         "Carried: 3 for, 2 against (Member of health and Member of school). The weighted"
             + " vote in favour: 75 of 100, and 67 was needed. The members in favour: 3 of 5, and"
             + " 3 was needed.",
-        verdict.says());
+        verdict.message());
   }
 
   @Test
   void fails_on_the_people_when_two_heavy_ones_are_alone() {
     VoteVerdict verdict = table.all(NO).votes(council, AYE).votes(police, AYE).evaluate(voting);
     assertEquals(State.NOT_CARRIED, verdict.state());
-    assertTrue(verdict.says().endsWith("The members in favour: 2 of 5, and 3 is needed."));
+    assertTrue(verdict.message().endsWith("The members in favour: 2 of 5, and 3 is needed."));
   }
 
   @Test
@@ -68,7 +68,7 @@ class HurdlesTest {
     VoteVerdict verdict = table.all(AYE).votes(council, NO).evaluate(voting);
     assertEquals(State.NOT_CARRIED, verdict.state());
     assertTrue(
-        verdict.says().contains("The weighted vote in favour: 50 of 100, and 67 is needed."));
+        verdict.message().contains("The weighted vote in favour: 50 of 100, and 67 is needed."));
   }
 
   @Nested
@@ -126,7 +126,7 @@ class HurdlesTest {
     assertEquals(
         "Members vote; needed: at least two thirds of the weighted vote and more than half"
             + " of the members, of the membership.",
-        voting.words());
+        voting.displayText());
   }
 
   @Test

@@ -54,7 +54,7 @@ class VotingTest {
       assertEquals(
           "Carried: 2 for, 1 against (Member of police). Needed: more than half of the"
               + " voting members present, so 2 of 3.",
-          verdict.says());
+          verdict.message());
       assertEquals(POLICE.person(), verdict.dissent().get(0).person());
     }
 
@@ -63,7 +63,7 @@ class VotingTest {
       VoteVerdict verdict =
           table.votes(COUNCIL, AYE).votes(HEALTH, NO).evaluate(majority(Among.VOTING));
       assertEquals(State.NOT_CARRIED, verdict.state());
-      assertTrue(verdict.says().contains("It is a tie."));
+      assertTrue(verdict.message().contains("It is a tie."));
     }
 
     @Test
@@ -86,7 +86,8 @@ class VotingTest {
     void is_not_reached_without_votes() {
       VoteVerdict verdict = table.evaluate(majority(Among.VOTING));
       assertEquals(State.NOT_CARRIED, verdict.state());
-      assertEquals("Not carried: 0 for, 0 against. No votes have been recorded.", verdict.says());
+      assertEquals(
+          "Not carried: 0 for, 0 against. No votes have been recorded.", verdict.message());
       assertEquals(4, verdict.notVoted().size());
     }
 
@@ -94,7 +95,7 @@ class VotingTest {
     void says_who_votes_and_what_carries() {
       assertEquals(
           "Members vote; more than half of the membership decides.",
-          majority(Among.ELECTORATE).words());
+          majority(Among.ELECTORATE).displayText());
     }
   }
 
@@ -107,7 +108,7 @@ class VotingTest {
     void is_reached_when_everybody_present_agrees() {
       VoteVerdict verdict = table.without(HOSPITAL).all(AYE).evaluate(agreement);
       assertEquals(State.CARRIED, verdict.state());
-      assertEquals("Agreed by all present: 3 for, 0 against.", verdict.says());
+      assertEquals("Agreed by all present: 3 for, 0 against.", verdict.message());
     }
 
     @Test
@@ -116,7 +117,7 @@ class VotingTest {
       assertEquals(State.DISAGREEMENT, verdict.state());
       assertEquals(
           "No agreement: Member of police disagrees. 3 for, 1 against (Member of police).",
-          verdict.says());
+          verdict.message());
       assertEquals(1, verdict.dissent().size());
     }
 
@@ -128,7 +129,7 @@ class VotingTest {
       assertEquals(
           "Not agreed yet: 2 for, 0 against, 1 abstained. No vote recorded for: Member of"
               + " council.",
-          verdict.says());
+          verdict.message());
     }
 
     @Test
@@ -138,7 +139,7 @@ class VotingTest {
 
     @Test
     void says_what_it_asks_for() {
-      assertEquals("Agreement of all members present.", agreement.words());
+      assertEquals("Agreement of all members present.", agreement.displayText());
     }
   }
 
@@ -153,7 +154,7 @@ class VotingTest {
       assertEquals(
           "How this group decides is not set in the policy. Recorded: 1 for, 1 against"
               + " (Member of police).",
-          verdict.says());
+          verdict.message());
       assertEquals(1, verdict.dissent().size());
     }
 
@@ -164,18 +165,18 @@ class VotingTest {
           "How this group decides is not set in the policy. Recorded: 4 for, 0 against."
               + " Recommended: agreement of all members present. That would be met. It will only"
               + " apply if the partnership adopts it.",
-          table.all(AYE).evaluate(voting).says());
+          table.all(AYE).evaluate(voting).message());
       assertEquals(
           "How this group decides is not set in the policy. Recommended: agreement of all"
               + " members present.",
-          voting.words());
+          voting.displayText());
     }
 
     @Test
     void binds_once_it_is_adopted() {
       Voting voting = new VotingNotSet(Optional.of(new Unanimity(Electorate.members())), true);
       assertEquals(State.DISAGREEMENT, table.all(AYE).votes(POLICE, NO).evaluate(voting).state());
-      assertEquals("Agreement of all members present.", voting.words());
+      assertEquals("Agreement of all members present.", voting.displayText());
     }
   }
 
@@ -183,7 +184,9 @@ class VotingTest {
   @DisplayName("A vote is refused by name")
   class Refused {
     private List<String> refusals(VotingScenario votes) {
-      return votes.evaluate(majority(Among.PRESENT)).refused().stream().map(Reason::says).toList();
+      return votes.evaluate(majority(Among.PRESENT)).refused().stream()
+          .map(Reason::message)
+          .toList();
     }
 
     @Test
@@ -192,7 +195,7 @@ class VotingTest {
           table.without(POLICE).votes(POLICE, AYE).evaluate(majority(Among.PRESENT));
       assertEquals(
           "The vote for the place “police” is from a person who is not recorded as present.",
-          verdict.refused().get(0).says());
+          verdict.refused().get(0).message());
       assertEquals(Reason.Kind.INTEGRITY, verdict.refused().get(0).kind());
     }
 
@@ -223,7 +226,7 @@ class VotingTest {
                   + " recorded as present.",
               "A vote for a place that this group does not have for this case is from a"
                   + " person who is not recorded as present."),
-          majority(Among.PRESENT).evaluate(poll).refused().stream().map(Reason::says).toList());
+          majority(Among.PRESENT).evaluate(poll).refused().stream().map(Reason::message).toList());
     }
 
     @Test
@@ -255,7 +258,7 @@ class VotingTest {
       assertEquals(1, verdict.cast().size());
       assertEquals(
           "Member of council has already voted. Each person has one vote.",
-          verdict.refused().get(0).says());
+          verdict.refused().get(0).message());
     }
 
     @Test

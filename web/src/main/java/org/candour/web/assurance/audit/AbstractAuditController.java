@@ -43,7 +43,7 @@ public abstract class AbstractAuditController extends AbstractController {
             .withBanner(FlashMessage.textFor(done));
     return frame.agencyContact()
             && homeService
-                .soleRequest(view.caseView().caller().who())
+                .soleRequest(view.caseView().caller().user())
                 .equals(Optional.of(reference))
         ? frame.withoutNavigation()
         : frame;
@@ -61,7 +61,7 @@ public abstract class AbstractAuditController extends AbstractController {
                 EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key())
             .confirmingMatches(form.matchReason());
     return OutcomePage.of(
-        auditService.execute(view.caseView().caller().who(), reference, command, options),
+        auditService.execute(view.caseView().caller().user(), reference, command, options),
         done -> PageResponses.redirectTo(next, message),
         onFailure);
   }

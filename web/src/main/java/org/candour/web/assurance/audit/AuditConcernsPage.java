@@ -38,7 +38,7 @@ public record AuditConcernsPage(
 
   /** One concern, with the questions about it that the reader can still answer. */
   public record Line(
-      long place,
+      long sequence,
       String title,
       String raised,
       String text,
@@ -79,8 +79,8 @@ public record AuditConcernsPage(
   }
 
   /** Returns the start of the field names of one concern's form. */
-  static String prefix(long place) {
-    return "c" + place + "-";
+  static String prefix(long sequence) {
+    return "c" + sequence + "-";
   }
 
   private static Line line(
@@ -99,9 +99,9 @@ public record AuditConcernsPage(
     if (writes && concern.isOpen() && view.lead()) {
       asked.add(AuditFields.ACTION);
     }
-    FormattedEntry raised = view.caseView().words().of(concern.raised().entry());
+    FormattedEntry raised = view.caseView().formatter().of(concern.raised().entry());
     return new Line(
-        concern.place(),
+        concern.sequence(),
         view.audit()
                 .topic(concern.subject())
                 .map(AuditSubject::title)
@@ -113,7 +113,7 @@ public record AuditConcernsPage(
         concern.sharedWith()
             + concern.sharedOn().map(day -> ", on " + LondonTime.format(day)).orElse(""),
         concern.action(),
-        questions(prefix(concern.place()), asked, form, errors));
+        questions(prefix(concern.sequence()), asked, form, errors));
   }
 
   private static List<Question> questions(

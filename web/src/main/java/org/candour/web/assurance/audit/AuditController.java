@@ -117,7 +117,7 @@ public class AuditController extends AbstractAuditController {
 
   private Response showQuestions(
       int status, AuditView view, FormData form, List<FieldError> errors, @Nullable String done) {
-    TenantUser user = view.caseView().caller().who();
+    TenantUser user = view.caseView().caller().user();
     List<Question.Pick> earlier =
         matterService.registers(user).stream()
             .map(MatterService.Summary::type)
@@ -227,15 +227,15 @@ public class AuditController extends AbstractAuditController {
   public Response saveConcern(MultivaluedMap<String, String> sent) {
     AuditView view = open();
     FormData form = new FormData(sent);
-    Optional<Long> place =
+    Optional<Long> sequence =
         Optional.of(form.text(AuditConcernsPage.CONCERN))
             .filter(text -> text.matches("[0-9]{1,9}"))
             .map(Long::valueOf);
-    String prefix = place.map(AuditConcernsPage::prefix).orElse("");
+    String prefix = sequence.map(AuditConcernsPage::prefix).orElse("");
     DateInput shared = DateInput.read(prefix + AuditFields.SHARED_ON, form);
     String[] about = form.text(AuditConcernsPage.ABOUT).split("/", 2);
     List<FieldError> errors = new ArrayList<>();
-    if (place.isEmpty() && about.length < 2) {
+    if (sequence.isEmpty() && about.length < 2) {
       errors.add(FieldError.input(AuditConcernsPage.ABOUT, "Select who the concern is about"));
     }
     shared
@@ -251,14 +251,14 @@ public class AuditController extends AbstractAuditController {
     Optional<LocalDate> on = shared.when().map(EventTime::day);
     return execute(
         view,
-        place.isPresent()
+        sequence.isPresent()
             ? new AuditCommand.UpdateAuditConcern(
-                place.get(), with, on, form.text(prefix + AuditFields.ACTION))
+                sequence.get(), with, on, form.text(prefix + AuditFields.ACTION))
             : new AuditCommand.RaiseAuditConcern(
                 about[0], about[1], form.text(AuditFields.CONCERN), with, on),
         form,
         AuditUrls.of(view).concerns(),
-        place.isPresent() ? FlashMessage.RECORDED : FlashMessage.AUDIT_CONCERN,
+        sequence.isPresent() ? FlashMessage.RECORDED : FlashMessage.AUDIT_CONCERN,
         (status, reasons) -> showConcerns(status, view, form, onFields(prefix, reasons), null));
   }
 

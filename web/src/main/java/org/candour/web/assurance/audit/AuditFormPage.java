@@ -121,7 +121,7 @@ public record AuditFormPage(
             .collect(Collectors.joining(". ")),
         of.audit().rules().hasSubjects(),
         view.sent()
-            .map(sent -> caseView.words().of(sent.entry()))
+            .map(sent -> caseView.formatter().of(sent.entry()))
             .map(entry -> "Sent by " + entry.by() + " on " + entry.when() + ".")
             .orElse(""),
         view.draft(),

@@ -91,7 +91,8 @@ public record AuditPage(
     List<String> missing =
         Stream.concat(
                 audit.missing().stream(),
-                view.review().requestBlockers(audit.rules().returns()).stream().map(Reason::says))
+                view.review().requestBlockers(audit.rules().returns()).stream()
+                    .map(Reason::message))
             .toList();
     return new AuditPage(
         CaseHeader.of(view.caseView(), "/audit"),

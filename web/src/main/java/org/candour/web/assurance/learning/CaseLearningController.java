@@ -86,7 +86,7 @@ public class CaseLearningController extends AbstractController {
         form.controls(sent, List.of()).stream().map(LearningFormPage.Control::name).toList();
     return OutcomePage.of(
         learningService.execute(
-            learning.caseView().caller().who(),
+            learning.caseView().caller().user(),
             reference,
             form.command(sent),
             CommandOptionFields.options(sent)),

@@ -84,7 +84,7 @@ public record CaseLearningPage(CaseHeader head, List<Link> links, List<Review> r
             finding ->
                 Stream.of(
                         Link.to("Change", url.apply(FindingForm.NAME)),
-                        Link.to("Withdraw", withdrawUrl(view, finding.place())))
+                        Link.to("Withdraw", withdrawUrl(view, finding.sequence())))
                     .filter(link -> !link.href().isEmpty())
                     .toList())
         .orElse(
@@ -112,15 +112,15 @@ public record CaseLearningPage(CaseHeader head, List<Link> links, List<Review> r
   }
 
   /** Returns where an entry is withdrawn; empty if the reader may not. */
-  static String withdrawUrl(CaseView view, long place) {
+  static String withdrawUrl(CaseView view, long sequence) {
     return view.history().stream()
             .anyMatch(
                 entry ->
-                    entry.place() == place
+                    entry.sequence() == sequence
                         && !view.caller().closed()
                         && new CorrectableEntry(view, entry).mayBeCorrectedBy(view.caller()))
         ? CaseHeader.url(view.caller(), view.reference())
-            + Urls.of("history", Long.toString(place), "correct")
+            + Urls.of("history", Long.toString(sequence), "correct")
             + "?field="
             + CorrectionEvent.Corrected.WITHDRAWN
         : "";

@@ -105,7 +105,7 @@ public record CoursePanel(
                     : survey.step().due().stream()
                         .flatMap(due -> due.opens().stream())
                         .findFirst()
-                        .map(opens -> "It can be sent from " + opens.words() + ".")
+                        .map(opens -> "It can be sent from " + opens.displayText() + ".")
                         .orElse(""))
             + schedule(survey),
         href.isEmpty() || survey.outstanding() == 0

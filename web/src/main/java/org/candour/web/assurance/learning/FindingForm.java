@@ -145,7 +145,7 @@ record FindingForm(
                             "Recommendation "
                                 + ActionView.number(made.recommendation())
                                 + ": "
-                                + made.text().words())),
+                                + made.text().displayText())),
             plan.actions().stream()
                 .filter(
                     action ->
@@ -162,7 +162,7 @@ record FindingForm(
                             "Action "
                                 + ActionView.number(action.action())
                                 + ": "
-                                + action.what().words())))
+                                + action.description().displayText())))
         .toList();
   }
 

@@ -68,7 +68,7 @@ public class LearningController extends AbstractController {
     return pages.show(
         "learning/shared-list.vm",
         Page.of(caller, MenuSection.LEARNING, "Bulletins and events"),
-        SharedListPage.of(caller, sharingService.list(caller.who()).orElse(List.of())));
+        SharedListPage.of(caller, sharingService.list(caller.user()).orElse(List.of())));
   }
 
   @GET

@@ -28,7 +28,7 @@ record LearningFormFactory(
     Caller caller = view.caller();
     String id = review.id();
     BiFunction<String, List<String>, Optional<EarlierLearning>> search =
-        (text, themes) -> service.earlier(caller.who(), view.reference(), id, text, themes);
+        (text, themes) -> service.earlier(caller.user(), view.reference(), id, text, themes);
     Optional<CaseLearning.Entry> entry =
         review.entries().stream().filter(found -> found.item().id().equals(item)).findFirst();
     Optional<SharedLearning> event =
@@ -65,7 +65,7 @@ record LearningFormFactory(
                           id,
                           learning.themes(),
                           course.findings(),
-                          service.findings(caller.who())));
+                          service.findings(caller.user())));
       case CourseForms.PARTICIPANTS ->
           review.course().map(course -> new CourseForms.Participants(id));
       case CourseForms.SURVEY ->
@@ -94,7 +94,7 @@ record LearningFormFactory(
 
   private List<String> involvedAgencies() {
     return learning.caseView().history().stream()
-        .map(JournalEntry::what)
+        .map(JournalEntry::event)
         .flatMap(
             event ->
                 event instanceof AgencyEvent.AgenciesNamed named

@@ -73,7 +73,7 @@ public record LearningFormPage(
         earlier,
         form.button(data),
         !earlier.isEmpty(),
-        CommandOptionFields.of(data, errors.stream().anyMatch(FieldError::yields), "", errors),
+        CommandOptionFields.of(data, errors.stream().anyMatch(FieldError::overridable), "", errors),
         ErrorSummary.of(errors));
   }
 }

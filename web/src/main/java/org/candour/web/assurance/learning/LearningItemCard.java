@@ -17,7 +17,7 @@ import org.candour.web.common.form.CheckboxGroup;
 /**
  * View model of a finding or recommendation. Absent texts and URLs are empty.
  *
- * @param words the words that it shares with what was searched for
+ * @param wording the words that it shares with what was searched for
  * @param repeats how many identical items it stands for
  * @param noAction what to say if nothing is recorded as done about it
  */
@@ -30,7 +30,7 @@ public record LearningItemCard(
     String date,
     String text,
     List<Link> themes,
-    String words,
+    String wording,
     int repeats,
     List<String> responses,
     List<Action> actions,

@@ -25,7 +25,7 @@ public record SharedLearningLine(
 
   static String about(SharedLearning item) {
     return item.event()
-        .map(event -> "Learning event, " + event.startsAt().words())
+        .map(event -> "Learning event, " + event.startsAt().displayText())
         .orElse("Learning bulletin, " + LondonTime.format(item.day()));
   }
 

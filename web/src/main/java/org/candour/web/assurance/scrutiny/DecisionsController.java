@@ -51,7 +51,7 @@ public class DecisionsController extends AbstractController {
     Caller caller = caller();
     LocalDate today = LondonTime.dayOf(clock.instant());
     Years period = Years.parse(received, years, today).orElse(Years.standard(today));
-    Optional<Comparison> comparison = comparisonService.compare(caller.who(), period, type);
+    Optional<Comparison> comparison = comparisonService.compare(caller.user(), period, type);
     if (!caller.scrutinises()) {
       throw new NotFoundException();
     }

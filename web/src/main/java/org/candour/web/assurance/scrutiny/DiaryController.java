@@ -86,13 +86,14 @@ public class DiaryController extends AbstractController {
   public Response save(MultivaluedMap<String, String> sent) {
     ScrutinyWorkspace workspace = workspace();
     FormData form = new FormData(sent);
-    Optional<Long> place =
+    Optional<Long> sequence =
         Optional.of(form.text(ENTRY)).filter(text -> text.matches("[0-9]{1,9}")).map(Long::valueOf);
     if (form.is("do", "remove")) {
       return execute(
           workspace,
           form,
-          new ScrutinyAuditCommand.RemoveDiaryEntry(place.orElseThrow(BadRequestException::new)));
+          new ScrutinyAuditCommand.RemoveDiaryEntry(
+              sequence.orElseThrow(BadRequestException::new)));
     }
     Optional<ScrutinyAuditEvent.DiaryKind> activity =
         Arrays.stream(ScrutinyAuditEvent.DiaryKind.values())
@@ -112,7 +113,7 @@ public class DiaryController extends AbstractController {
             workspace,
             form,
             new ScrutinyAuditCommand.SaveDiaryEntry(
-                place,
+                sequence,
                 activity.orElseThrow(),
                 on.when().orElseThrow().day(),
                 Optional.of(form.text(MEETING)).filter(id -> !id.isEmpty()),
@@ -125,7 +126,7 @@ public class DiaryController extends AbstractController {
       ScrutinyWorkspace workspace, FormData form, ScrutinyAuditCommand command) {
     return OutcomePage.of(
         scrutinyAuditService.diary(
-            workspace.caller().who(), command, ScrutinyAuditController.options(form)),
+            workspace.caller().user(), command, ScrutinyAuditController.options(form)),
         saved -> PageResponses.redirectTo(WorkspaceUrls.DIARY, FlashMessage.RECORDED),
         (status, reasons) ->
             show(

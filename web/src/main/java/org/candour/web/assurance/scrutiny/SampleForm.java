@@ -82,37 +82,37 @@ record SampleForm(Caller caller, FormData submitted, LocalDate today, boolean is
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
-    errors(FROM, "The start date", wrong);
-    errors(TO, "The end date", wrong);
-    if (wrong.isEmpty() && day(TO).orElse(today).isBefore(day(FROM).orElse(today))) {
-      wrong.add(FieldError.input(TO, "The end date must be the same as or after the start date"));
+    List<FieldError> errors = new ArrayList<>();
+    errors(FROM, "The start date", errors);
+    errors(TO, "The end date", errors);
+    if (errors.isEmpty() && day(TO).orElse(today).isBefore(day(FROM).orElse(today))) {
+      errors.add(FieldError.input(TO, "The end date must be the same as or after the start date"));
     }
     if (!submitted.text(CONCEPT).isEmpty() && !concepts().contains(submitted.text(CONCEPT))) {
-      wrong.add(FieldError.input(CONCEPT, "Select a type of review from the list"));
+      errors.add(FieldError.input(CONCEPT, "Select a type of review from the list"));
     }
     int size = number();
     if (size < 1 || size > SampleDraw.MOST) {
-      wrong.add(
+      errors.add(
           FieldError.input(
               SIZE, "The number of cases must be a whole number from 1 to " + SampleDraw.MOST));
     }
     if (!SampleDraw.isSeed(submitted.text(SEED))) {
-      wrong.add(
+      errors.add(
           FieldError.input(
               SEED,
               "The seed must be 1 to "
                   + SampleDraw.LONGEST_SEED
                   + " letters (a to z), numbers or hyphens, with no spaces"));
     }
-    return wrong;
+    return errors;
   }
 
-  private void errors(String field, String name, List<FieldError> wrong) {
+  private void errors(String field, String name, List<FieldError> errors) {
     DateInput dated = DateInput.read(field, submitted);
-    dated.errors().ifPresent(w -> wrong.add(FieldError.input(field, name + " " + w)));
+    dated.errors().ifPresent(w -> errors.add(FieldError.input(field, name + " " + w)));
     if (dated.when().isEmpty() && dated.errors().isEmpty()) {
-      wrong.add(FieldError.input(field, "Enter the " + name.substring("The ".length())));
+      errors.add(FieldError.input(field, "Enter the " + name.substring("The ".length())));
     }
   }
 

@@ -72,7 +72,7 @@ public record SamplePage(
             : "The sampled cases that you can see should be in this order:",
         row.population().map(SamplesPage::cases).orElse(""),
         view.populationHash().orElse(""),
-        "/p/" + caller.who().partnership().value() + "/people/history#entry-" + row.place());
+        "/p/" + caller.user().partnership().value() + "/people/history#entry-" + row.sequence());
   }
 
   private static List<AnswerLine> lines(SampleView view) {
@@ -118,8 +118,8 @@ public record SamplePage(
               + SamplesPage.cases(then)
               + ".");
     }
-    List<String> says = new ArrayList<>();
-    says.add(
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
         "The eligible cases have changed: there were "
             + then
             + ", and you can now see "
@@ -128,15 +128,15 @@ public record SamplePage(
             + LondonTime.format(LondonTime.dayOf(view.row().at()))
             + ".");
     if (again.added() > 0) {
-      says.add(SamplesPage.cases(again.added()) + " added since.");
+      sentences.add(SamplesPage.cases(again.added()) + " added since.");
     }
     if (again.gone() > 0) {
-      says.add(
+      sentences.add(
           SamplesPage.cases(again.gone())
               + " no longer eligible, because of a correction or because the case was"
               + " opened by mistake.");
     }
-    return says;
+    return sentences;
   }
 
   private static Row row(Drawn drawn, Caller caller) {

@@ -56,10 +56,10 @@ public class SamplesController extends AbstractController {
       return show(422, form, form.errors());
     }
     return OutcomePage.of(
-        scrutinyService.draw(caller.who(), form.command(), CommandOptionFields.options(formData)),
+        scrutinyService.draw(caller.user(), form.command(), CommandOptionFields.options(formData)),
         drawn ->
             PageResponses.redirectTo(
-                ScrutinyUrls.sample(caller, drawn.row().place()), FlashMessage.DRAWN),
+                ScrutinyUrls.sample(caller, drawn.row().sequence()), FlashMessage.DRAWN),
         (status, reasons) -> show(status, form, reasons.stream().map(form::errors).toList()));
   }
 
@@ -68,10 +68,10 @@ public class SamplesController extends AbstractController {
   @Path("{place: \\d{1,9}}")
   @RateLimited(RateLimit.COMPARISON)
   public Response showSample(
-      @PathParam("place") long place, @QueryParam("done") @Nullable String done) {
+      @PathParam("place") long sequence, @QueryParam("done") @Nullable String done) {
     Caller caller = caller();
     SampleView view =
-        scrutinyService.sample(caller.who(), place).orElseThrow(NotFoundException::new);
+        scrutinyService.sample(caller.user(), sequence).orElseThrow(NotFoundException::new);
     SamplePage page = SamplePage.of(view, caller);
     return pages.show(
         "scrutiny/sample.vm",
@@ -87,14 +87,14 @@ public class SamplesController extends AbstractController {
     return new SampleForm(caller, formData, LondonTime.dayOf(clock.instant()), begun);
   }
 
-  private Response show(int status, SampleForm form, List<FieldError> wrong) {
+  private Response show(int status, SampleForm form, List<FieldError> errors) {
     Caller caller = form.caller();
     List<SampleView.Row> rows =
-        scrutinyService.samples(caller.who()).orElseThrow(NotFoundException::new);
+        scrutinyService.samples(caller.user()).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "scrutiny/samples.vm",
-        ScrutinyUrls.page(caller, "Audit samples").failing(!wrong.isEmpty()),
-        SamplesPage.of(rows, form, wrong));
+        ScrutinyUrls.page(caller, "Audit samples").failing(!errors.isEmpty()),
+        SamplesPage.of(rows, form, errors));
   }
 }

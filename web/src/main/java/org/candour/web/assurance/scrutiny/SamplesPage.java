@@ -40,7 +40,7 @@ public record SamplesPage(
   public record Row(
       String href, String title, String when, String by, String population, String seed) {}
 
-  static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> wrong) {
+  static SamplesPage of(List<SampleView.Row> rows, SampleForm form, List<FieldError> errors) {
     Caller caller = form.caller();
     return new SamplesPage(
         ScrutinyUrls.tabs(caller, ScrutinyUrls.samples(caller)),
@@ -53,14 +53,14 @@ public record SamplesPage(
         SampleDraw.MOST,
         form.seed(),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong),
+        ErrorSummary.of(errors),
         withheld("these samples", rows),
         rows.stream().map(r -> row(r, caller)).toList());
   }
 
   private static Row row(SampleView.Row row, Caller caller) {
     return new Row(
-        ScrutinyUrls.sample(caller, row.place()),
+        ScrutinyUrls.sample(caller, row.sequence()),
         title(row),
         LondonTime.format(row.at()),
         row.by() + ", " + row.capacity(),
@@ -81,11 +81,11 @@ public record SamplesPage(
 
   /** Describes the sampling frame, with the population size if the user may see it. */
   static String from(SampleView.Row row) {
-    String words = row.frame().words();
+    String text = row.frame().displayText();
     return row.population()
-        .map(all -> all + " " + words)
+        .map(all -> all + " " + text)
         .orElse(
-            PartnershipComparisonPage.capitalise(words)
+            PartnershipComparisonPage.capitalise(text)
                 + ". Number of cases: "
                 + NOT_SHOWN.toLowerCase(Locale.UK));
   }

@@ -157,8 +157,9 @@ public class ScrutinyAuditController extends AbstractController {
             form,
             form.frame()
                 .filter(frame -> audit.canSample() && errors.isEmpty())
-                .flatMap(frame -> audits().eligible(audit.caller().who(), audit.reference(), frame))
-                .map(EligibleCases::words)
+                .flatMap(
+                    frame -> audits().eligible(audit.caller().user(), audit.reference(), frame))
+                .map(EligibleCases::displayText)
                 .orElse(""),
             errors));
   }

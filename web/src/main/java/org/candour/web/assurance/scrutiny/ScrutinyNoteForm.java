@@ -45,26 +45,26 @@ record ScrutinyNoteForm(FormData submitted) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (place().isEmpty() && note().isEmpty()) {
-      wrong.add(FieldError.input(NOTE, "Select the type of note"));
+      errors.add(FieldError.input(NOTE, "Select the type of note"));
     }
     if (!place().matches("[0-9]{0," + DIGITS + "}")) {
-      wrong.add(FieldError.input("", "That challenge is not part of this case"));
+      errors.add(FieldError.input("", "That challenge is not part of this case"));
     }
     String text = submitted.text(control());
     if (text.isBlank()) {
-      wrong.add(
+      errors.add(
           FieldError.input(
               control(),
               place().isEmpty() ? "Enter the note" : "Enter the partnership’s response"));
     } else if (TextInput.length(text) > FieldKind.LONGEST_NARRATIVE) {
-      wrong.add(
+      errors.add(
           FieldError.input(
               control(),
               "The text must be " + FieldKind.LONGEST_NARRATIVE + " characters or fewer"));
     }
-    return wrong;
+    return errors;
   }
 
   FieldError errors(Reason reason) {

@@ -49,7 +49,7 @@ public class ScrutinyNotesController extends AbstractController {
     }
     return OutcomePage.of(
         caseService.execute(
-            caller.who(),
+            caller.user(),
             reference,
             scrutinyNoteForm.command(),
             CommandOptionFields.options(formData)),
@@ -66,13 +66,13 @@ public class ScrutinyNotesController extends AbstractController {
   }
 
   private Response show(
-      int status, CaseView view, FormData formData, List<FieldError> wrong, String banner) {
+      int status, CaseView view, FormData formData, List<FieldError> errors, String banner) {
     return pages.show(
         status,
         "scrutiny/notes.vm",
         CaseHeader.subpage(view, view.title() + ": scrutiny")
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(banner),
-        ScrutinyNotesPage.of(view, view.caller(), formData, wrong));
+        ScrutinyNotesPage.of(view, view.caller(), formData, errors));
   }
 }

@@ -44,7 +44,7 @@ public record ScrutinyNotesPage(
    * @param field the name of its answer field; empty if the user may not answer it
    */
   public record NoteView(
-      long place,
+      long sequence,
       String kind,
       String colour,
       String by,
@@ -60,11 +60,11 @@ public record ScrutinyNotesPage(
   public record AnswerView(String by, String when, String text) {}
 
   static ScrutinyNotesPage of(
-      CaseView view, Caller caller, FormData formData, List<FieldError> wrong) {
+      CaseView view, Caller caller, FormData formData, List<FieldError> errors) {
     return new ScrutinyNotesPage(
         CaseHeader.of(view, "/scrutiny"),
         CaseHeader.url(caller, view.reference()) + "/scrutiny",
-        view.history().stream().flatMap(e -> note(e, view, formData, wrong)).toList(),
+        view.history().stream().flatMap(e -> note(e, view, formData, errors)).toList(),
         caller.scrutineer(),
         Stream.of(Note.values())
             .map(
@@ -74,11 +74,11 @@ public record ScrutinyNotesPage(
                         label(n),
                         formData.is(ScrutinyNoteForm.NOTE, ScrutinyNoteForm.code(n))))
             .toList(),
-        FieldError.messageFor(ScrutinyNoteForm.NOTE, wrong),
+        FieldError.messageFor(ScrutinyNoteForm.NOTE, errors),
         formData.text(ScrutinyNoteForm.textField("")),
-        FieldError.messageFor(ScrutinyNoteForm.textField(""), wrong),
-        CommandOptionFields.of(formData, false, "", wrong).key(),
-        ErrorSummary.of(wrong));
+        FieldError.messageFor(ScrutinyNoteForm.textField(""), errors),
+        CommandOptionFields.of(formData, false, "", errors).key(),
+        ErrorSummary.of(errors));
   }
 
   private static String label(Note note) {
@@ -98,21 +98,21 @@ public record ScrutinyNotesPage(
   }
 
   private static Stream<NoteView> note(
-      JournalEntry entry, CaseView view, FormData formData, List<FieldError> wrong) {
-    if (!(entry.what() instanceof ScrutinyNoted noted)) {
+      JournalEntry entry, CaseView view, FormData formData, List<FieldError> errors) {
+    if (!(entry.event() instanceof ScrutinyNoted noted)) {
       return Stream.empty();
     }
     List<AnswerView> answers =
-        view.history().stream().flatMap(e -> answer(e, entry.place(), view)).toList();
+        view.history().stream().flatMap(e -> answer(e, entry.sequence(), view)).toList();
     boolean withdrawn = new CorrectedEntry(entry, view.history()).withdrawn();
     boolean open = noted.note() == Note.CHALLENGE && answers.isEmpty() && !withdrawn;
     String field =
         open && ChallengeView.mayAnswer(view)
-            ? ScrutinyNoteForm.textField(Long.toString(entry.place()))
+            ? ScrutinyNoteForm.textField(Long.toString(entry.sequence()))
             : "";
     return Stream.of(
         new NoteView(
-            entry.place(),
+            entry.sequence(),
             label(noted.note()) + (withdrawn ? ", withdrawn" : ""),
             withdrawn ? "grey" : colour(noted.note()),
             by(entry, view),
@@ -122,14 +122,14 @@ public record ScrutinyNotesPage(
             open,
             field,
             field.isEmpty() ? "" : formData.text(field),
-            field.isEmpty() ? "" : FieldError.messageFor(field, wrong)));
+            field.isEmpty() ? "" : FieldError.messageFor(field, errors)));
   }
 
-  private static Stream<AnswerView> answer(JournalEntry entry, long place, CaseView view) {
-    return Optional.of(entry.what())
+  private static Stream<AnswerView> answer(JournalEntry entry, long sequence, CaseView view) {
+    return Optional.of(entry.event())
         .filter(ChallengeAnswered.class::isInstance)
         .map(ChallengeAnswered.class::cast)
-        .filter(challengeAnswered -> challengeAnswered.place() == place)
+        .filter(challengeAnswered -> challengeAnswered.place() == sequence)
         .map(
             challengeAnswered ->
                 new AnswerView(

@@ -40,7 +40,7 @@ public class ScrutinyReviewsController extends AbstractController {
     LocalDate today = LondonTime.dayOf(clock.instant());
     ReportingPeriodChoice period = ReportingPeriodChoice.of(received, today);
     List<ReviewFigures> all =
-        scrutiny.reviews(caller.who(), period.period()).orElseThrow(NotFoundException::new);
+        scrutiny.reviews(caller.user(), period.period()).orElseThrow(NotFoundException::new);
     List<Link> periods = period.links(ScrutinyUrls.reviews(caller), today);
     return pages.show(
         "scrutiny/reviews.vm",

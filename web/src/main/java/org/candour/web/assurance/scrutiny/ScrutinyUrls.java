@@ -12,23 +12,23 @@ final class ScrutinyUrls {
   private ScrutinyUrls() {}
 
   static String reviews(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "scrutiny");
+    return Urls.of("p", caller.user().partnership().value(), "scrutiny");
   }
 
   static String figures(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "spreadsheets", "figures");
+    return Urls.of("p", caller.user().partnership().value(), "spreadsheets", "figures");
   }
 
   static String samples(Caller caller) {
     return reviews(caller) + "/samples";
   }
 
-  static String sample(Caller caller, long place) {
-    return samples(caller) + Urls.of(Long.toString(place));
+  static String sample(Caller caller, long sequence) {
+    return samples(caller) + Urls.of(Long.toString(sequence));
   }
 
   static String caseUrl(Caller caller, String reference) {
-    return Urls.of("p", caller.who().partnership().value(), "cases", reference);
+    return Urls.of("p", caller.user().partnership().value(), "cases", reference);
   }
 
   static Page page(Caller caller, String title) {
@@ -42,6 +42,6 @@ final class ScrutinyUrls {
         new Link(
             "Audits", WorkspaceUrls.audits(caller), activeTab.equals(WorkspaceUrls.audits(caller))),
         new Link("Audit samples", samples(caller), activeTab.equals(samples(caller))),
-        Link.to("Refused requests", Urls.of("p", caller.who().partnership().value(), "refusals")));
+        Link.to("Refused requests", Urls.of("p", caller.user().partnership().value(), "refusals")));
   }
 }

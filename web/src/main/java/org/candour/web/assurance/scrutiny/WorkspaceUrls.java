@@ -45,7 +45,7 @@ public final class WorkspaceUrls {
   }
 
   static String base(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value());
+    return Urls.of("p", caller.user().partnership().value());
   }
 
   static String audits(Caller caller) {

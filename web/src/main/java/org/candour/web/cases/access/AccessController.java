@@ -82,7 +82,7 @@ public class AccessController extends AbstractController {
     AccessCommand command =
         together ? AccessCommand.AgreeOnAccess.asMemberAgreement(form.command()) : form.command();
     return OutcomePage.of(
-        accessService.execute(caller.who(), reference, command, options),
+        accessService.execute(caller.user(), reference, command, options),
         done ->
             done.open()
                 ? PageResponses.redirectTo(
@@ -110,10 +110,10 @@ public class AccessController extends AbstractController {
             errors,
             caller.inBusinessUnit()
                 ? Optional.empty()
-                : homeService.contact(caller.who(), reference)));
+                : homeService.contact(caller.user(), reference)));
   }
 
   private AccessView view(Caller caller) {
-    return accessService.view(caller.who(), reference).orElseThrow(NotFoundException::new);
+    return accessService.view(caller.user(), reference).orElseThrow(NotFoundException::new);
   }
 }

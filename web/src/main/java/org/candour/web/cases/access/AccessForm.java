@@ -43,19 +43,19 @@ record AccessForm(String action, FormData formData) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
     if (person().isEmpty()) {
-      wrong.add(FieldError.input(personField(), "Choose a person"));
+      errors.add(FieldError.input(personField(), "Choose a person"));
     }
     if (action.equals("give")) {
       DateInput last = DateInput.read(untilField(), formData);
-      last.errors().ifPresent(w -> wrong.add(FieldError.input(untilField(), "The last day " + w)));
+      last.errors().ifPresent(w -> errors.add(FieldError.input(untilField(), "The last day " + w)));
       if (last.when().isEmpty() && last.errors().isEmpty()) {
-        wrong.add(
+        errors.add(
             FieldError.input(untilField(), "Enter the date on which their access should end"));
       }
     }
-    return wrong;
+    return errors;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */

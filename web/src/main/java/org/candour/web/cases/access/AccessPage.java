@@ -63,7 +63,7 @@ public record AccessPage(
       AccessView view,
       String address,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       Optional<BusinessUnitContact> contact) {
     return new AccessPage(
         view.title().contains(view.reference())
@@ -71,11 +71,11 @@ public record AccessPage(
             : view.title() + ", " + view.reference(),
         address + "/access",
         address,
-        view.agencies().stream().map(a -> AgencyCard.of(a, formData, wrong)).toList(),
+        view.agencies().stream().map(a -> AgencyCard.of(a, formData, errors)).toList(),
         view.readers().stream().map(AccessPage::reader).toList(),
-        view.waiting().stream().map(w -> request(w, formData, wrong)).toList(),
+        view.waiting().stream().map(w -> request(w, formData, errors)).toList(),
         view.excluded().stream()
-            .map(e -> new Excluded(e.person(), e.name(), e.since().words()))
+            .map(e -> new Excluded(e.person(), e.name(), e.since().displayText()))
             .toList(),
         view.people().entrySet().stream()
             .filter(
@@ -94,9 +94,9 @@ public record AccessPage(
         view.declares(),
         view.managesAccess(),
         formData.text(AccessForm.REASON),
-        FieldError.messageFor("person", wrong),
+        FieldError.messageFor("person", errors),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong),
+        ErrorSummary.of(errors),
         ContactCard.of(contact));
   }
 
@@ -105,21 +105,21 @@ public record AccessPage(
         reader.person(),
         reader.name(),
         reader.capacity(),
-        reader.accessReasons().stream().map(AccessDecision.AccessReason::says).toList(),
+        reader.accessReasons().stream().map(AccessDecision.AccessReason::message).toList(),
         reader.onRequest().isPresent());
   }
 
   private static Request request(
-      AccessView.Waiting waiting, FormData formData, List<FieldError> wrong) {
+      AccessView.Waiting waiting, FormData formData, List<FieldError> errors) {
     String until = AccessForm.UNTIL + waiting.person();
     return new Request(
         waiting.person(),
         waiting.name(),
         waiting.capacity(),
         waiting.reason().orElse("The reason was erased."),
-        waiting.asked().words(),
+        waiting.asked().displayText(),
         until,
         Parts.of(until, formData),
-        FieldError.messageFor(until, wrong));
+        FieldError.messageFor(until, errors));
   }
 }

@@ -45,21 +45,21 @@ public class AccessRequestController extends AbstractController {
   public Response requestAccess(MultivaluedMap<String, String> sent) {
     Caller caller = caller();
     FormData formData = new FormData(sent);
-    List<FieldError> wrong =
+    List<FieldError> errors =
         new ArrayList<>(CommandOptionFields.checkLength(AccessRequestPage.REASON, formData));
     if (formData.text(AccessRequestPage.REASON).isEmpty()) {
-      wrong.add(
+      errors.add(
           FieldError.input(AccessRequestPage.REASON, "Enter why you need access to the case"));
     }
     if (formData.text(AccessRequestPage.REFERENCE).isEmpty()) {
-      wrong.add(0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the case reference"));
+      errors.add(0, FieldError.input(AccessRequestPage.REFERENCE, "Enter the case reference"));
     }
-    if (!wrong.isEmpty()) {
-      return show(422, caller, formData, wrong);
+    if (!errors.isEmpty()) {
+      return show(422, caller, formData, errors);
     }
     return OutcomePage.of(
         accessService.requestAccess(
-            caller.who(),
+            caller.user(),
             formData.text(AccessRequestPage.REFERENCE),
             formData.text(AccessRequestPage.REASON),
             CommandOptionFields.options(formData)),
@@ -73,22 +73,22 @@ public class AccessRequestController extends AbstractController {
   }
 
   static String caseListUrl(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "cases");
+    return Urls.of("p", caller.user().partnership().value(), "cases");
   }
 
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
     return pages.show(
         status,
         "access/ask.vm",
         Page.of(caller, MenuSection.CASES, "Request access to a case")
             .withBreadcrumbs(Link.to("Cases", caseListUrl(caller)))
-            .failing(!wrong.isEmpty()),
+            .failing(!errors.isEmpty()),
         new AccessRequestPage(
-            Urls.of("p", caller.who().partnership().value(), "ask-access"),
+            Urls.of("p", caller.user().partnership().value(), "ask-access"),
             caseListUrl(caller),
             formData.text(AccessRequestPage.REFERENCE),
             formData.text(AccessRequestPage.REASON),
             UUID.randomUUID().toString(),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 }

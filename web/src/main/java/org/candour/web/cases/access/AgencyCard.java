@@ -34,7 +34,7 @@ public record AgencyCard(
       String what, String id, String label, String button, List<Pick> people, String error) {}
 
   static AgencyCard of(
-      AgencyRepresentatives agencyRepresentatives, FormData formData, List<FieldError> wrong) {
+      AgencyRepresentatives agencyRepresentatives, FormData formData, List<FieldError> errors) {
     return new AgencyCard(
         agencyRepresentatives.agency(),
         agencyRepresentatives.name(),
@@ -57,13 +57,13 @@ public record AgencyCard(
                     agencyRepresentatives,
                     agencyRepresentatives.sets() ? candidates(agencyRepresentatives) : List.of(),
                     formData,
-                    wrong),
+                    errors),
                 choice(
                     AccessForm.ANSWERS,
                     agencyRepresentatives,
                     agencyRepresentatives.others(),
                     formData,
-                    wrong))
+                    errors))
             .filter(choice -> !choice.people().isEmpty())
             .toList());
   }
@@ -103,7 +103,7 @@ public record AgencyCard(
       AgencyRepresentatives agencyRepresentatives,
       List<Representative> people,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     String id = what + "-" + agencyRepresentatives.agency();
     boolean contact = what.equals(AccessForm.CONTACT);
     String proposed = contact ? agencyRepresentatives.proposed().orElse("") : "";
@@ -122,6 +122,6 @@ public record AgencyCard(
                         representative.name() + ", " + representative.capacity(),
                         representative.person().equals(chosen)))
             .toList(),
-        FieldError.messageFor(id, wrong));
+        FieldError.messageFor(id, errors));
   }
 }

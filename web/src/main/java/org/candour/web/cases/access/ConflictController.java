@@ -43,15 +43,15 @@ public class ConflictController extends AbstractController {
     CaseView view = openCase();
     Caller caller = view.caller();
     FormData formData = new FormData(sent);
-    List<FieldError> wrong = CommandOptionFields.checkLength(REASON, formData);
-    if (!wrong.isEmpty()) {
-      return show(422, view, formData, wrong);
+    List<FieldError> errors = CommandOptionFields.checkLength(REASON, formData);
+    if (!errors.isEmpty()) {
+      return show(422, view, formData, errors);
     }
     AccessCommand command =
-        new AccessCommand.DeclareConflict(caller.who().person(), formData.text(REASON));
+        new AccessCommand.DeclareConflict(caller.user().person(), formData.text(REASON));
     return OutcomePage.of(
         accessService.execute(
-            caller.who(), reference, command, CommandOptionFields.options(formData)),
+            caller.user(), reference, command, CommandOptionFields.options(formData)),
         done ->
             PageResponses.redirectTo(
                 AccessRequestController.caseListUrl(caller), FlashMessage.CONFLICT),
@@ -63,19 +63,19 @@ public class ConflictController extends AbstractController {
                 reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
     Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
     return pages.show(
         status,
         "access/conflict.vm",
-        CaseHeader.subpage(view, "Declare a conflict of interest").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, "Declare a conflict of interest").failing(!errors.isEmpty()),
         new ConflictPage(
             CaseHeader.name(view),
             address + "/conflict",
             address,
             formData.text(REASON),
             UUID.randomUUID().toString(),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 }

@@ -75,10 +75,10 @@ public class DeclarationController extends AbstractController {
           "");
     }
     AccessCommand command =
-        new AccessCommand.Declare(other.orElse(caller.who().person()), declared);
+        new AccessCommand.Declare(other.orElse(caller.user().person()), declared);
     return OutcomePage.of(
         accessService.execute(
-            caller.who(), reference, command, CommandOptionFields.options(formData)),
+            caller.user(), reference, command, CommandOptionFields.options(formData)),
         done -> PageResponses.redirectTo(returnUrl(view), FlashMessage.DECLARED),
         (status, reasons) ->
             show(
@@ -105,7 +105,7 @@ public class DeclarationController extends AbstractController {
   }
 
   private Response show(
-      int status, CaseView view, Set<String> ticked, List<FieldError> wrong, String banner) {
+      int status, CaseView view, Set<String> ticked, List<FieldError> errors, String banner) {
     Optional<PersonId> other = otherPerson(view);
     if (DeclarationPage.required(view, other).isEmpty()) {
       return PageResponses.redirectTo(returnUrl(view));
@@ -115,13 +115,13 @@ public class DeclarationController extends AbstractController {
         "access/declare.vm",
         CaseHeader.subpage(view, "Declare any interests")
             .withBanner(banner)
-            .failing(!wrong.isEmpty()),
+            .failing(!errors.isEmpty()),
         DeclarationPage.of(
             view,
-            declarationService.names(view.caller().who(), reference).orElse(List.of()),
+            declarationService.names(view.caller().user(), reference).orElse(List.of()),
             other,
             returnUrl(view),
             ticked,
-            wrong));
+            errors));
   }
 }

@@ -34,7 +34,7 @@ public record DeclarationPage(
     String key,
     ErrorSummary errors) {
   /** One declaration. */
-  public record Item(String id, String says, ReasonView rule, boolean ticked) {}
+  public record Item(String id, String message, ReasonView rule, boolean ticked) {}
 
   /** Returns the user's outstanding declarations, or all of them if they are another person's. */
   static List<CaseAccessRules.Declaration> required(CaseView view, Optional<PersonId> other) {
@@ -49,7 +49,7 @@ public record DeclarationPage(
       Optional<PersonId> other,
       String returnTo,
       Set<String> ticked,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     Caller caller = view.caller();
     String address = CaseHeader.url(caller, view.reference());
     return new DeclarationPage(
@@ -67,15 +67,15 @@ public record DeclarationPage(
         required(view, other).stream()
             .map(d -> new Item(d.id(), d.name(), ReasonView.of(d.rule()), ticked.contains(d.id())))
             .toList(),
-        FieldError.messageFor("declarations", wrong),
+        FieldError.messageFor("declarations", errors),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static String review(ReviewStatus review, CaseView view) {
     return review.type().name()
         + ", referred "
-        + review.opened().words()
+        + review.opened().displayText()
         + " by "
         + view.framework().register().agencyName(review.agency());
   }

@@ -41,7 +41,7 @@ public class CorrectionController extends AbstractController {
   @Inject CaseService caseService;
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @GET
   public Response form(
@@ -63,11 +63,11 @@ public class CorrectionController extends AbstractController {
     FormData formData = new FormData(sent);
     CorrectionForm form = form(formData);
     Caller caller = form.view().caller();
-    List<FieldError> wrong = form.errors();
-    FormStage at = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage at = FormStage.of(formData, errors);
     if (at != FormStage.SEND) {
       String stage = at == FormStage.CHECK ? "check" : inputStage(form);
-      return show(wrong.isEmpty() ? 200 : 422, stage, form, wrong);
+      return show(errors.isEmpty() ? 200 : 422, stage, form, errors);
     }
     if (!CommandOptionFields.hasVersionTag(formData)) {
       String stage = form.withdraws() ? "check" : inputStage(form);
@@ -75,7 +75,7 @@ public class CorrectionController extends AbstractController {
     }
     return OutcomePage.of(
         caseService.execute(
-            caller.who(), reference, form.command(), CommandOptionFields.options(formData)),
+            caller.user(), reference, form.command(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference) + "/history", FlashMessage.CORRECTED),
@@ -90,17 +90,17 @@ public class CorrectionController extends AbstractController {
     return form.hasSelection() && !form.withdraws() ? "value" : "choose";
   }
 
-  private Response show(int status, String stage, CorrectionForm form, List<FieldError> wrong) {
+  private Response show(int status, String stage, CorrectionForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "cases/corrections/" + stage + ".vm",
-        CaseHeader.subpage(form.view(), "Correct an entry").failing(!wrong.isEmpty()),
-        form.page(wrong));
+        CaseHeader.subpage(form.view(), "Correct an entry").failing(!errors.isEmpty()),
+        form.page(errors));
   }
 
   private CorrectionForm form(FormData formData) {
     CaseView view = openCase();
-    return CorrectionForm.of(view, view.caller(), place, formData)
+    return CorrectionForm.of(view, view.caller(), sequence, formData)
         .orElseThrow(NotFoundException::new);
   }
 }

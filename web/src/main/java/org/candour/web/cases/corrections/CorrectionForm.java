@@ -43,9 +43,10 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
   private static final String WHEN = "when";
 
   /** Returns the form, or empty if the entry does not exist or the caller may not correct it. */
-  static Optional<CorrectionForm> of(CaseView view, Caller caller, long place, FormData formData) {
+  static Optional<CorrectionForm> of(
+      CaseView view, Caller caller, long sequence, FormData formData) {
     return view.history().stream()
-        .filter(e -> e.place() == place)
+        .filter(e -> e.sequence() == sequence)
         .map(e -> new CorrectableEntry(view, e))
         .filter(e -> e.mayBeCorrectedBy(caller))
         .map(e -> new CorrectionForm(view, e, caller, formData))
@@ -61,9 +62,9 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
    * version.
    */
   private List<Field> fields() {
-    return originalEntry().what().attachedFile().isPresent()
+    return originalEntry().event().attachedFile().isPresent()
         ? List.of()
-        : Stream.concat(view.words().fields(originalEntry()).stream(), missingFields())
+        : Stream.concat(view.formatter().fields(originalEntry()).stream(), missingFields())
             .filter(field -> !isLong(answer(field)))
             .toList();
   }
@@ -71,9 +72,11 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
   /** Returns the required answers that an older API client left out. */
   private Stream<Field> missingFields() {
     Set<String> recorded =
-        view.words().fields(originalEntry()).stream().map(Field::id).collect(Collectors.toSet());
+        view.formatter().fields(originalEntry()).stream()
+            .map(Field::id)
+            .collect(Collectors.toSet());
     return Gaps.in(view.assessment(), view.history()).stream()
-        .filter(gap -> gap.entry().place() == originalEntry().place())
+        .filter(gap -> gap.entry().sequence() == originalEntry().sequence())
         .flatMap(gap -> gap.answer().stream())
         .filter(field -> !recorded.contains(field.id()));
   }
@@ -107,13 +110,16 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     return correctsEventTime() || withdraws() || field().isPresent();
   }
 
-  CorrectionPage page(List<FieldError> wrong) {
+  CorrectionPage page(List<FieldError> errors) {
     String base = CaseHeader.url(caller, view.reference());
     return new CorrectionPage(
         CaseHeader.name(view),
-        view.words().title(originalEntry()),
-        "Entry " + originalEntry().place() + ", " + originalEntry().metadata().happened().words(),
-        base + Urls.of("history", Long.toString(originalEntry().place()), "correct"),
+        view.formatter().title(originalEntry()),
+        "Entry "
+            + originalEntry().sequence()
+            + ", "
+            + originalEntry().metadata().happened().displayText(),
+        base + Urls.of("history", Long.toString(originalEntry().sequence()), "correct"),
         base + "/history",
         picks(),
         entry.mayBeWithdrawn(),
@@ -121,17 +127,17 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
         field().map(Field::label).orElse(correctsEventTime() ? "When it happened" : ""),
         before(),
         after(),
-        field().map(f -> question(f, wrong)).stream().toList(),
+        field().map(f -> question(f, errors)).stream().toList(),
         correctsEventTime(),
         Question.Parts.of(WHEN, formData),
-        FieldError.messageFor(WHEN, wrong),
+        FieldError.messageFor(WHEN, errors),
         withdraws(),
         new DependentSteps(view)
             .of(originalEntry()).stream().map(step -> step.step().doneName()).toList(),
         formData.carried(),
         dateWarnings().map(DateWarnings::asked).orElse(""),
-        CommandOptionFields.of(formData, false, view.tag(), wrong),
-        ErrorSummary.of(wrong));
+        CommandOptionFields.of(formData, false, view.tag(), errors),
+        ErrorSummary.of(errors));
   }
 
   /** Returns a copy prefilled with the current answer. */
@@ -155,7 +161,9 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     }
     if (entry.mayChangeTime()) {
       picks.add(
-          pick(Corrected.HAPPENED, "When it happened: " + entry.corrected().happened().words()));
+          pick(
+              Corrected.HAPPENED,
+              "When it happened: " + entry.corrected().happened().displayText()));
     }
     if (entry.mayBeWithdrawn()) {
       picks.add(pick(Corrected.WITHDRAWN, "The whole entry: it did not happen"));
@@ -171,19 +179,21 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     return entry.corrected().answers().getOrDefault(field.id(), new Value.NotKnown());
   }
 
-  private Question question(Field field, List<FieldError> wrong) {
-    return Question.of(VALUE + field.id(), field, Optional.empty(), true, formData, wrong)
+  private Question question(Field field, List<FieldError> errors) {
+    return Question.of(VALUE + field.id(), field, Optional.empty(), true, formData, errors)
         .asRequired();
   }
 
   private String before() {
     return field()
         .map(f -> AnswerLine.format(f, answer(f)))
-        .orElse(correctsEventTime() ? entry.corrected().happened().words() : "");
+        .orElse(correctsEventTime() ? entry.corrected().happened().displayText() : "");
   }
 
   private String after() {
-    return value().map(v -> field().map(f -> AnswerLine.format(f, v)).orElse(v.words())).orElse("");
+    return value()
+        .map(v -> field().map(f -> AnswerLine.format(f, v)).orElse(v.displayText()))
+        .orElse("");
   }
 
   private Optional<Value> value() {
@@ -203,23 +213,23 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
     if (!hasSelection()) {
       return List.of(FieldError.input("field", "Choose what was wrong"));
     }
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
-    field().ifPresent(f -> wrong.addAll(answers(f).errors()));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.validate(formData));
+    field().ifPresent(f -> errors.addAll(answers(f).errors()));
     if (correctsEventTime()) {
       DateInput.read(WHEN, formData)
           .errors()
-          .ifPresent(w -> wrong.add(FieldError.input(WHEN, "When it happened " + w)));
+          .ifPresent(w -> errors.add(FieldError.input(WHEN, "When it happened " + w)));
     }
-    if (wrong.isEmpty() && value().isEmpty()) {
-      wrong.add(FieldError.input(control(), "Enter what it should be"));
-    } else if (wrong.isEmpty() && isUnchanged()) {
-      wrong.add(
+    if (errors.isEmpty() && value().isEmpty()) {
+      errors.add(FieldError.input(control(), "Enter what it should be"));
+    } else if (errors.isEmpty() && isUnchanged()) {
+      errors.add(
           FieldError.input(control(), "Enter an answer that is different from the current one"));
     }
-    if (wrong.isEmpty()) {
-      dateWarnings().ifPresent(days -> wrong.addAll(days.errors()));
+    if (errors.isEmpty()) {
+      dateWarnings().ifPresent(days -> errors.addAll(days.errors()));
     }
-    return wrong;
+    return errors;
   }
 
   /** Returns the date warnings, if this entry is still the source of the fact's current value. */
@@ -257,6 +267,6 @@ record CorrectionForm(CaseView view, CorrectableEntry entry, Caller caller, Form
 
   CaseCommand command() {
     return new CorrectionCommand.Correct(
-        originalEntry().place(), selectedField(), value().orElseThrow());
+        originalEntry().sequence(), selectedField(), value().orElseThrow());
   }
 }

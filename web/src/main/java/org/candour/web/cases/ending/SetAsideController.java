@@ -46,17 +46,17 @@ public class SetAsideController extends AbstractController {
   public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
     SetAsideForm form = form(formData);
-    List<FieldError> wrong = form.errors();
-    FormStage stage = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage stage = FormStage.of(formData, errors);
     if (stage != FormStage.SEND) {
-      return show(wrong.isEmpty() ? 200 : 422, stage, form, wrong);
+      return show(errors.isEmpty() ? 200 : 422, stage, form, errors);
     }
     if (!CommandOptionFields.hasVersionTag(formData)) {
       return show(428, FormStage.FORM, form, List.of(CommandOptionFields.missingVersionError()));
     }
     return OutcomePage.of(
         caseService.execute(
-            form.view().caller().who(),
+            form.view().caller().user(),
             reference,
             form.command(),
             CommandOptionFields.options(formData)),
@@ -71,13 +71,13 @@ public class SetAsideController extends AbstractController {
                 reasons.stream().map(SetAsideForm::errors).toList()));
   }
 
-  private Response show(int status, FormStage stage, SetAsideForm form, List<FieldError> wrong) {
+  private Response show(int status, FormStage stage, SetAsideForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "cases/ending/" + stage.template() + ".vm",
         CaseHeader.subpage(form.view(), "Close a case that was opened by mistake")
-            .failing(!wrong.isEmpty()),
-        form.page(wrong));
+            .failing(!errors.isEmpty()),
+        form.page(errors));
   }
 
   /** Builds the form. Responds with 404 to users outside the business unit. */

@@ -22,7 +22,7 @@ record SetAsideForm(CaseView view, FormData formData) {
   private static final String WHY = "why";
   private static final int MAX_REFERENCE_LENGTH = 200;
 
-  SetAsidePage page(List<FieldError> wrong) {
+  SetAsidePage page(List<FieldError> errors) {
     String back = CaseHeader.url(view.caller(), view.reference());
     return new SetAsidePage(
         CaseHeader.name(view),
@@ -33,8 +33,8 @@ record SetAsideForm(CaseView view, FormData formData) {
         lines(),
         formData.carried(),
         CommandOptionFields.of(
-            formData, wrong.stream().anyMatch(FieldError::yields), view.tag(), wrong),
-        ErrorSummary.of(wrong));
+            formData, errors.stream().anyMatch(FieldError::overridable), view.tag(), errors),
+        ErrorSummary.of(errors));
   }
 
   private List<AnswerLine> lines() {
@@ -49,16 +49,16 @@ record SetAsideForm(CaseView view, FormData formData) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (formData.text(INSTEAD).length() > MAX_REFERENCE_LENGTH) {
-      wrong.add(FieldError.input(INSTEAD, "The reference must be 200 characters or fewer"));
+      errors.add(FieldError.input(INSTEAD, "The reference must be 200 characters or fewer"));
     }
     if (formData.text(REASON).isEmpty()) {
-      wrong.add(FieldError.input(REASON, "Enter why the case was opened by mistake"));
+      errors.add(FieldError.input(REASON, "Enter why the case was opened by mistake"));
     }
-    wrong.addAll(CommandOptionFields.checkLength(REASON, formData));
-    wrong.addAll(CommandOptionFields.checkLength(WHY, formData));
-    return wrong;
+    errors.addAll(CommandOptionFields.checkLength(REASON, formData));
+    errors.addAll(CommandOptionFields.checkLength(WHY, formData));
+    return errors;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */

@@ -82,7 +82,7 @@ public class FamilyController extends AbstractController {
             view,
             filter,
             contactService
-                .view(view.caller().who(), reference)
+                .view(view.caller().user(), reference)
                 .map(ContactsPage::summary)
                 .orElse("")));
   }
@@ -190,7 +190,7 @@ public class FamilyController extends AbstractController {
 
   private Outcome<CaseView> execute(CaseView view, CaseCommand command, FormData form) {
     return caseService.execute(
-        view.caller().who(), reference, command, CommandOptionFields.options(form));
+        view.caller().user(), reference, command, CommandOptionFields.options(form));
   }
 
   private CaseView openToChange() {

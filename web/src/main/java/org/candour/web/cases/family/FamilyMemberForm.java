@@ -101,7 +101,7 @@ record FamilyMemberForm(CaseView view, Optional<FamilyMember> member, FormData s
 
   private static boolean isDefault(String detail, Value value) {
     return value instanceof Value.NotKnown
-        || (detail.endsWith(FamilyFields.RELATED_TO) && value.words().equals(Family.SUBJECT));
+        || (detail.endsWith(FamilyFields.RELATED_TO) && value.displayText().equals(Family.SUBJECT));
   }
 
   FieldError error(Reason reason) {

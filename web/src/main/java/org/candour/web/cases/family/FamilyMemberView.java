@@ -38,10 +38,13 @@ public record FamilyMemberView(
   public static FamilyMemberView of(CaseView view, FamilyMember member) {
     Family family = view.family();
     String born =
-        member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.words()).orElse("");
+        member
+            .born()
+            .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
+            .orElse("");
     String circumstances =
         member.hasDied()
-            ? ("died " + member.diedOn().map(Value::words).orElse("")).strip()
+            ? ("died " + member.diedOn().map(Value::displayText).orElse("")).strip()
             : member.isUnborn() ? born : member.livesElsewhere() ? "lives elsewhere" : "";
     return new FamilyMemberView(
         member.displayName(),
@@ -69,14 +72,15 @@ public record FamilyMemberView(
         Optional.of(String.join(". ", family.relationshipsOf(member)))
             .filter(text -> !text.isEmpty()));
     lines.put("Also known as", member.otherNames());
-    lines.put(member.isUnborn() ? "Due date" : "Date of birth", member.born().map(Value::words));
+    lines.put(
+        member.isUnborn() ? "Due date" : "Date of birth", member.born().map(Value::displayText));
     lines.put(
         "Died",
-        Optional.of(member.diedOn().map(Value::words).orElse("Yes"))
+        Optional.of(member.diedOn().map(Value::displayText).orElse("Yes"))
             .filter(text -> member.hasDied()));
     lines.put(
         "In the same household",
-        Optional.ofNullable(member.details().get(FamilyFields.HOUSEHOLD)).map(Value::words));
+        Optional.ofNullable(member.details().get(FamilyFields.HOUSEHOLD)).map(Value::displayText));
     lines.put("Address", member.address());
     lines.put("Sex", member.sex().map(sex -> sex.option().label()));
     lines.put("Ethnicity", member.ethnicity());

@@ -49,7 +49,7 @@ public record FilesPage(
    * @param erase the erasure URL; empty if the user may not erase it
    */
   public record Line(
-      long place,
+      long sequence,
       String name,
       String href,
       String state,
@@ -69,7 +69,8 @@ public record FilesPage(
   FilesPage replacing(String place) {
     List<Line> replaced =
         files.stream()
-            .filter(file -> Long.toString(file.place()).equals(place) && !file.version().isEmpty())
+            .filter(
+                file -> Long.toString(file.sequence()).equals(place) && !file.version().isEmpty())
             .toList();
     return new FilesPage(
         heads,
@@ -128,7 +129,7 @@ public record FilesPage(
   private static Line line(FileView file, FilesView view, FilesPageLayout layout) {
     boolean erased = file.state() == FileView.State.ERASED;
     return new Line(
-        file.place(),
+        file.sequence(),
         erased ? "Erased file" : file.name(),
         file.state() == FileView.State.OPENS ? layout.address() + Urls.of(file.id()) : "",
         state(file),
@@ -137,10 +138,10 @@ public record FilesPage(
         AttachmentTargetOptions.value(file),
         file.by(),
         LondonTime.format(file.attached()),
-        !erased && view.replaceable().contains(file.place())
-            ? layout.address() + "?replaces=" + file.place()
+        !erased && view.replaceable().contains(file.sequence())
+            ? layout.address() + "?replaces=" + file.sequence()
             : "",
-        view.caller().inBusinessUnit() && !erased ? layout.eraseUrl(file.place()) : "",
+        view.caller().inBusinessUnit() && !erased ? layout.eraseUrl(file.sequence()) : "",
         file.earlier().stream().map(earlier -> line(earlier, view, layout)).toList());
   }
 

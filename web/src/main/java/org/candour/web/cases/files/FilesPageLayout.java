@@ -58,18 +58,18 @@ record FilesPageLayout(
     return new FilesPageLayout(
         MeetingPage.subpage(view.caller(), meeting, TITLE),
         List.of(),
-        meeting.status().bodyName() + ", " + meeting.status().startsAt().words(),
+        meeting.status().bodyName() + ", " + meeting.status().startsAt().displayText(),
         base + PATH,
         base);
   }
 
   /** Returns the URL for erasing the file that an entry attached. */
-  String eraseUrl(long place) {
+  String eraseUrl(long sequence) {
     if (address.endsWith(PAPERS)) {
-      return parentUrl.replaceFirst("/business/[^/]+$", "/erasure?entry=" + place);
+      return parentUrl.replaceFirst("/business/[^/]+$", "/erasure?entry=" + sequence);
     }
     return heads.isEmpty()
-        ? address + Urls.of("erase", Long.toString(place))
-        : parentUrl + Urls.of("history", Long.toString(place), "erase");
+        ? address + Urls.of("erase", Long.toString(sequence))
+        : parentUrl + Urls.of("history", Long.toString(sequence), "erase");
   }
 }

@@ -41,7 +41,7 @@ public class MeetingFileErasureController extends AbstractErasureController<File
   String meeting = "";
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @Override
   protected FilesView open() {
@@ -69,9 +69,9 @@ public class MeetingFileErasureController extends AbstractErasureController<File
   @Override
   protected Outcome<?> erase(FilesView view, ErasureCommand.Erase command, CommandOptions options) {
     return attachments.erase(
-        view.caller().who(),
+        view.caller().user(),
         new AttachmentTarget.AtMeeting(body, meeting),
-        place,
+        sequence,
         command.reason(),
         options);
   }
@@ -79,22 +79,22 @@ public class MeetingFileErasureController extends AbstractErasureController<File
   @Override
   protected ErasureForm buildForm(FilesView view, FormData formData) {
     FileView file =
-        view.at(place)
+        view.at(sequence)
             .filter(fileView -> fileView.state() != FileView.State.ERASED)
             .orElseThrow(NotFoundException::new);
     FilesPageLayout layout = FilesPageLayout.of(view);
     return new ErasureForm(
         new Subject(
             layout.of(),
-            place,
+            sequence,
             file.name(),
             "Attached on " + LondonTime.format(file.attached()),
             "The history will still show who attached a file and when.",
             "To correct a mistake in the file, attach a new version instead.",
-            layout.eraseUrl(place),
+            layout.eraseUrl(sequence),
             layout.address(),
             ""),
-        List.of(new Answer(place, AttachedFile.NAME, "File", file.name())),
+        List.of(new Answer(sequence, AttachedFile.NAME, "File", file.name())),
         formData);
   }
 }

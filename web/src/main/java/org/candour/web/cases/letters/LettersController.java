@@ -23,7 +23,7 @@ public class LettersController extends AbstractController {
   public Response letters() {
     CaseView view = openCase();
     return letterService
-        .of(view.caller().who(), reference)
+        .of(view.caller().user(), reference)
         .map(
             lettersView ->
                 pages.show(

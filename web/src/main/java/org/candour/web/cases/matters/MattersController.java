@@ -53,7 +53,7 @@ public class MattersController extends AbstractController {
     return pages.show(
         "matters/business.vm",
         Page.of(caller, MenuSection.BUSINESS, "Business"),
-        MattersPage.of(caller, matterService.registers(caller.who())));
+        MattersPage.of(caller, matterService.registers(caller.user())));
   }
 
   @GET
@@ -89,15 +89,15 @@ public class MattersController extends AbstractController {
     Caller caller = caller();
     ReviewType type = type(caller, id);
     FormData formData = new FormData(sent);
-    FormAnswers answers = FormAnswers.of(type.referral().asks(), formData);
-    List<FieldError> wrong = new ArrayList<>(answers.errors());
-    wrong.addAll(CommandOptionFields.validate(formData));
-    if (!wrong.isEmpty()) {
-      return show(422, caller, type, formData, wrong);
+    FormAnswers answers = FormAnswers.of(type.referral().questions(), formData);
+    List<FieldError> errors = new ArrayList<>(answers.errors());
+    errors.addAll(CommandOptionFields.validate(formData));
+    if (!errors.isEmpty()) {
+      return show(422, caller, type, formData, errors);
     }
     return OutcomePage.of(
         matterService.open(
-            caller.who(), id, answers.values(), CommandOptionFields.options(formData)),
+            caller.user(), id, answers.values(), CommandOptionFields.options(formData)),
         view ->
             PeriodReportTemplate.of(type).isPresent()
                 ? PageResponses.redirectTo(
@@ -121,7 +121,9 @@ public class MattersController extends AbstractController {
         reason
             .field()
             .filter(
-                id -> type.referral().asks().stream().anyMatch(ask -> ask.field().id().equals(id)))
+                id ->
+                    type.referral().questions().stream()
+                        .anyMatch(ask -> ask.field().id().equals(id)))
             .map(FormAnswers.ANSWER::concat)
             .orElse(""));
   }
@@ -135,14 +137,14 @@ public class MattersController extends AbstractController {
   }
 
   private Response show(
-      int status, Caller caller, ReviewType type, FormData formData, List<FieldError> wrong) {
-    OpenMatterPage page = OpenMatterPage.of(caller, type, formData, wrong);
+      int status, Caller caller, ReviewType type, FormData formData, List<FieldError> errors) {
+    OpenMatterPage page = OpenMatterPage.of(caller, type, formData, errors);
     return pages.show(
         status,
         "matters/open.vm",
         Page.of(caller, MenuSection.BUSINESS, "Add: " + type.name())
             .withBreadcrumbs(business(), Link.to(page.register(), page.back()))
-            .failing(!wrong.isEmpty()),
+            .failing(!errors.isEmpty()),
         page);
   }
 

@@ -12,7 +12,7 @@ public record MattersPage(String base, List<Card> registers) {
 
   static MattersPage of(Caller caller, List<MatterService.Summary> registers) {
     return new MattersPage(
-        Urls.of("p", caller.who().partnership().value()),
+        Urls.of("p", caller.user().partnership().value()),
         registers.stream()
             .map(
                 register ->

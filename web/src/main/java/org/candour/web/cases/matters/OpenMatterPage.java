@@ -21,7 +21,7 @@ public record OpenMatterPage(
     String type,
     String action,
     String back,
-    List<Question> asks,
+    List<Question> questions,
     CommandOptionFields commandOptions,
     ErrorSummary errors) {
   /**
@@ -44,17 +44,18 @@ public record OpenMatterPage(
   }
 
   static OpenMatterPage of(
-      Caller caller, ReviewType type, FormData formData, List<FieldError> wrong) {
+      Caller caller, ReviewType type, FormData formData, List<FieldError> errors) {
     String register = RegisterPage.url(caller, type.id());
     return new OpenMatterPage(
         type.matter().orElseThrow().register(),
         type.name(),
         register + "/open",
         register,
-        type.referral().asks().stream()
-            .map(question -> Question.of(question, formData, wrong))
+        type.referral().questions().stream()
+            .map(question -> Question.of(question, formData, errors))
             .toList(),
-        CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
-        ErrorSummary.of(wrong));
+        CommandOptionFields.of(
+            formData, errors.stream().anyMatch(FieldError::overridable), "", errors),
+        ErrorSummary.of(errors));
   }
 }

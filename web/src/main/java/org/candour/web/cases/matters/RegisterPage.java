@@ -50,7 +50,7 @@ public record RegisterPage(
       long openActions) {}
 
   static String url(Caller caller, String type) {
-    return Urls.of("p", caller.who().partnership().value(), "business", type);
+    return Urls.of("p", caller.user().partnership().value(), "business", type);
   }
 
   static RegisterPage of(MatterRegister register, boolean all, int number, Instant now) {
@@ -63,7 +63,7 @@ public record RegisterPage(
         register.name(),
         register.type().matter().orElseThrow().holdsMeetingActions()
             ? "Actions agreed at meetings, for each group and year."
-            : register.type().rule().says(),
+            : register.type().rule().text(),
         register.mayOpen() ? here + "/open" : "",
         here + "/spreadsheet",
         neverOpen

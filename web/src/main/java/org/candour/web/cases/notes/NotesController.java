@@ -46,7 +46,7 @@ public class NotesController extends AbstractController {
       @QueryParam("done") @Nullable String done) {
     CaseView view = openCase();
     return noteService
-        .list(view.caller().who(), reference)
+        .list(view.caller().user(), reference)
         .map(notes -> show(200, view, notes, note, FormData.empty(), List.of(), done))
         .orElseGet(() -> PageResponses.redirectTo(CaseHeader.url(view.caller(), view.reference())));
   }
@@ -59,19 +59,19 @@ public class NotesController extends AbstractController {
   public Response send(MultivaluedMap<String, String> form) {
     CaseView view = openCase();
     FormData formData = new FormData(form);
-    List<PrivateNote> notes = noteService.list(view.caller().who(), reference).orElseGet(List::of);
+    List<PrivateNote> notes = noteService.list(view.caller().user(), reference).orElseGet(List::of);
     if (formData.is("do", "share")) {
       return share(view, notes, formData);
     }
     PrivateNoteForm privateNoteForm =
         new PrivateNoteForm(formData, findNote(notes, formData.text(PrivateNoteForm.NOTE)));
-    List<FieldError> wrong = privateNoteForm.validate();
-    if (!wrong.isEmpty()) {
-      return show(422, view, notes, privateNoteForm.id(), formData, wrong, null);
+    List<FieldError> errors = privateNoteForm.validate();
+    if (!errors.isEmpty()) {
+      return show(422, view, notes, privateNoteForm.id(), formData, errors, null);
     }
     return noteService
         .save(
-            view.caller().who(),
+            view.caller().user(),
             reference,
             privateNoteForm.id(),
             privateNoteForm.text(),
@@ -106,7 +106,7 @@ public class NotesController extends AbstractController {
             .confirmingMatches(form.matchReason());
     NoteCommand.AddCaseNote command = new NoteCommand.AddCaseNote(form.text(SharedNotesPanel.TEXT));
     return OutcomePage.of(
-        sharedNoteService.add(view.caller().who(), reference, command, options),
+        sharedNoteService.add(view.caller().user(), reference, command, options),
         updated -> PageResponses.redirectTo(NotesPage.address(view), FlashMessage.NOTE_SHARED),
         (status, reasons) ->
             show(
@@ -131,14 +131,15 @@ public class NotesController extends AbstractController {
       List<PrivateNote> notes,
       String note,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       @Nullable String done) {
     return pages.show(
         status,
         "notes/notes.vm",
         CaseHeader.subpage(view, "Notes")
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        NotesPage.of(view, notes, findNote(notes, note), formData, wrong, LondonTime.dayOf(now())));
+        NotesPage.of(
+            view, notes, findNote(notes, note), formData, errors, LondonTime.dayOf(now())));
   }
 }

@@ -61,7 +61,7 @@ public record NotesPage(
       List<PrivateNote> notes,
       Optional<PrivateNote> changed,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       LocalDate today) {
     String address = address(view);
     boolean sent = !formData.text(PrivateNoteForm.NOTE).isEmpty();
@@ -82,7 +82,7 @@ public record NotesPage(
         sent
             ? Question.Parts.of(PrivateNoteForm.BY, formData)
             : changed.flatMap(PrivateNote::by).map(NotesPage::parts).orElseGet(NotesPage::none),
-        ErrorSummary.of(wrong),
+        ErrorSummary.of(errors),
         SharedNotesPanel.of(view, formData));
   }
 

@@ -52,17 +52,17 @@ record PrivateNoteForm(FormData formData, Optional<PrivateNote> before) {
   }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (writes()) {
       if (text().isEmpty()) {
-        wrong.add(FieldError.input(TEXT, "Enter your note"));
+        errors.add(FieldError.input(TEXT, "Enter your note"));
       } else if (TextInput.length(text()) > NoteService.MAX_LENGTH) {
-        wrong.add(FieldError.input(TEXT, "Your note must be 10,000 characters or fewer"));
+        errors.add(FieldError.input(TEXT, "Your note must be 10,000 characters or fewer"));
       }
       DateInput.read(BY, formData)
           .errors()
-          .ifPresent(says -> wrong.add(FieldError.input(BY, "The due date " + says)));
+          .ifPresent(message -> errors.add(FieldError.input(BY, "The due date " + message)));
     }
-    return wrong;
+    return errors;
   }
 }

@@ -48,7 +48,7 @@ public record SharedNotesPanel(
         LondonTime.format(note.at()),
         correctable
             ? CaseHeader.url(view.caller(), view.reference())
-                + Urls.of("history", Long.toString(note.entry().place()), "correct")
+                + Urls.of("history", Long.toString(note.entry().sequence()), "correct")
             : "");
   }
 }

@@ -68,7 +68,7 @@ public class CaseController extends AbstractController {
         CaseHeader.of(view, "")
             .withDuplicateLink(
                 other ->
-                    listService.cases(caller.who(), other, 1).rows().stream()
+                    listService.cases(caller.user(), other, 1).rows().stream()
                         .anyMatch(row -> row.reference().equals(other)));
     CasePage page =
         new CaseOverviewBuilder(view, head)
@@ -94,7 +94,7 @@ public class CaseController extends AbstractController {
                 MatterPage.of(
                     matter,
                     view.caller(),
-                    matterService.openableCases(view.caller().who(), matter)));
+                    matterService.openableCases(view.caller().user(), matter)));
   }
 
   /** An agency contact whose only request this is gets no menu. */
@@ -102,7 +102,7 @@ public class CaseController extends AbstractController {
     Caller caller = view.caller();
     List<ReturnView> requests =
         AgencyRequestCard.outstanding(view).stream()
-            .flatMap(locator -> returnService.view(caller.who(), locator).stream())
+            .flatMap(locator -> returnService.view(caller.user(), locator).stream())
             .toList();
     Page frame =
         Page.of(
@@ -112,10 +112,10 @@ public class CaseController extends AbstractController {
             .withBanner(FlashMessage.textFor(done));
     boolean only =
         frame.agencyContact()
-            && homeService.soleRequest(caller.who()).equals(Optional.of(view.reference()));
+            && homeService.soleRequest(caller.user()).equals(Optional.of(view.reference()));
     Page layout = only ? frame.withoutNavigation() : frame;
     LimitedCasePage page =
-        LimitedCasePage.of(view, requests, homeService.contact(caller.who(), view.reference()));
+        LimitedCasePage.of(view, requests, homeService.contact(caller.user(), view.reference()));
     return matterPage(view)
         .map(
             matter ->

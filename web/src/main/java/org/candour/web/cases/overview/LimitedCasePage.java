@@ -127,7 +127,7 @@ public record LimitedCasePage(
 
   /** Promises fall to the lead family contact, who is not offered a step that another role owns. */
   private static Stream<ToDo> promises(CaseView view, String base) {
-    String lead = Owner.FamilyContact.of(view.caller().who().person()).code();
+    String lead = Owner.FamilyContact.of(view.caller().user().person()).code();
     return view.assessment().all().stream()
         .flatMap(
             review ->
@@ -203,7 +203,10 @@ public record LimitedCasePage(
   private static Person person(FamilyMember member, Family family) {
     return new Person(
         member.displayName(),
-        member.born().map(day -> (member.isUnborn() ? "due " : "born ") + day.words()).orElse(""),
+        member
+            .born()
+            .map(day -> (member.isUnborn() ? "due " : "born ") + day.displayText())
+            .orElse(""),
         family.relationshipOf(member)
             + member.otherNames().map(names -> ". Also known as " + names).orElse("")
             + member.address().map(address -> ". " + address).orElse(""));
@@ -240,7 +243,7 @@ public record LimitedCasePage(
         .map(
             known ->
                 Link.to(
-                    view.words().title(known.entry())
+                    view.formatter().title(known.entry())
                         + ", "
                         + LondonTime.format(known.happened().day()),
                     address(known, view, base)))
@@ -248,24 +251,24 @@ public record LimitedCasePage(
   }
 
   private static boolean isOwn(JournalEntry entry, Caller caller) {
-    if (entry.what() instanceof ReviewOpened referral) {
+    if (entry.event() instanceof ReviewOpened referral) {
       return caller.agencies().contains(referral.agency());
     }
-    return entry.what() instanceof StepDone done
+    return entry.event() instanceof StepDone done
         && done.agency()
             .map(caller.agencies()::contains)
-            .orElseGet(() -> entry.metadata().by().person().equals(caller.who().person()));
+            .orElseGet(() -> entry.metadata().by().person().equals(caller.user().person()));
   }
 
   /** A return has a page of its own, where it can still be withdrawn. */
   private static String address(KnownEntry known, CaseView view, String base) {
-    if (known.what() instanceof StepDone done
+    if (known.event() instanceof StepDone done
         && done.agency().isPresent()
         && hasReturnPage(done, view)) {
       return CaseHeader.stepsUrl(base, done.review())
           + Urls.of(done.step(), "return", done.agency().get());
     }
-    return base + "/history#entry-" + known.place();
+    return base + "/history#entry-" + known.sequence();
   }
 
   private static boolean hasReturnPage(StepDone done, CaseView view) {
@@ -279,9 +282,9 @@ public record LimitedCasePage(
   static Link link(ActionStatus action, String base) {
     String number = action.action().substring(action.action().lastIndexOf('-') + 1);
     return Link.to(
-        action.what().open().words()
+        action.description().open().displayText()
             + " ("
-            + action.state().words()
+            + action.state().displayText()
             + ", due "
             + LondonTime.format(action.by())
             + ")",
@@ -290,7 +293,7 @@ public record LimitedCasePage(
 
   private static List<Link> more(CaseView view, String base) {
     List<Link> links = new ArrayList<>();
-    if (Contacts.lead(view.history()).equals(Optional.of(view.caller().who().person()))) {
+    if (Contacts.lead(view.history()).equals(Optional.of(view.caller().user().person()))) {
       links.add(Link.to("Family contact", base + "/contacts"));
     }
     if (view.papers().stream().anyMatch(paper -> paper.against().isEmpty())) {
@@ -301,7 +304,7 @@ public record LimitedCasePage(
     links.add(Link.to("History", base + "/history"));
     links.add(Link.to("Declare a conflict of interest", base + "/conflict"));
     links.add(
-        Link.to("Refer a case", Urls.of("p", view.caller().who().partnership().value(), "refer")));
+        Link.to("Refer a case", Urls.of("p", view.caller().user().partnership().value(), "refer")));
     return links;
   }
 

@@ -69,7 +69,7 @@ public record MatterPage(
     return new MatterPage(
         Link.to(
             type.register(),
-            Urls.of("p", caller.who().partnership().value(), "business", matter.type().id())),
+            Urls.of("p", caller.user().partnership().value(), "business", matter.type().id())),
         matter.answers().stream()
             .filter(answer -> !type.score().contains(answer.field().id()))
             .map(answer -> detail(answer, caller, openableCases))
@@ -77,7 +77,7 @@ public record MatterPage(
         factors.stream().map(Field::label).toList(),
         scores,
         PeriodReportTemplate.of(matter.type()).isPresent()
-            ? Urls.of("p", caller.who().partnership().value(), "reports")
+            ? Urls.of("p", caller.user().partnership().value(), "reports")
                 + "?reference="
                 + Urls.encode(matter.reference())
             : "",

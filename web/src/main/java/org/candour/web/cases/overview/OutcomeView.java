@@ -29,7 +29,10 @@ public record OutcomeView(String decision, String outcome, List<String> details,
     details.add(
         "Decided on "
             + LondonTime.format(outcome.decided().day())
-            + decision.takenBy(view.assessment().facts()).map(by -> " by " + by.said()).orElse("")
+            + decision
+                .takenBy(view.assessment().facts())
+                .map(by -> " by " + by.displayText())
+                .orElse("")
             + ".");
     List<StepStatus> outdated = new DependentSteps(view).outdated();
     review.steps().stream()
@@ -50,9 +53,10 @@ public record OutcomeView(String decision, String outcome, List<String> details,
         .filter(ReportSummary::signedOff)
         .ifPresent(report -> links.add(Link.to("Read the report", report.href())));
     decision
-        .place()
+        .sequence()
         .ifPresent(
-            place -> links.add(Link.to("Read the reasons", base + "/history#entry-" + place)));
+            sequence ->
+                links.add(Link.to("Read the reasons", base + "/history#entry-" + sequence)));
     meeting(decision, view).ifPresent(links::add);
     return new OutcomeView(decision.step().name(), outcome.label(), details, links);
   }
@@ -86,8 +90,8 @@ public record OutcomeView(String decision, String outcome, List<String> details,
 
   private static Optional<Link> meeting(StepStatus decision, CaseView view) {
     return view.history().stream()
-        .filter(entry -> decision.place().equals(Optional.of(entry.place())))
-        .flatMap(entry -> entry.what().basedOnSitting().stream())
+        .filter(entry -> decision.sequence().equals(Optional.of(entry.sequence())))
+        .flatMap(entry -> entry.event().basedOnSitting().stream())
         .findFirst()
         .map(
             sitting ->
@@ -95,7 +99,7 @@ public record OutcomeView(String decision, String outcome, List<String> details,
                     "See the meeting and its minutes",
                     Urls.of(
                         "p",
-                        view.caller().who().partnership().value(),
+                        view.caller().user().partnership().value(),
                         "meetings",
                         sitting.body(),
                         sitting.meeting())));

@@ -105,7 +105,7 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
     Optional<ReviewProgress.Task> sending =
         progress.tasks().stream().filter(this::sendsReport).findFirst();
     Optional<StepDeadline> deadline = sending.flatMap(ReviewProgress.Task::deadline);
-    PersonId reader = view.caller().who().person();
+    PersonId reader = view.caller().user().person();
     Optional<ReportTask> assigned =
         ReportTask.of(view.reference(), view.assessment(), view.history(), review.review(), reader);
     if (assigned.isPresent()) {
@@ -170,14 +170,17 @@ record OverviewTaskBuilder(CaseView view, ReviewStatus review, String base) {
                 task(
                     task.name(),
                     "",
-                    "Cannot start until " + opens.words(),
+                    "Cannot start until " + opens.displayText(),
                     task.deadline(),
                     OverviewTask.Priority.NORMAL));
   }
 
   private OverviewTask others(ReviewProgress.Task task) {
     String owner =
-        task.status().takenBy(view.assessment().facts()).map(by -> "For " + by.said()).orElse("");
+        task.status()
+            .takenBy(view.assessment().facts())
+            .map(by -> "For " + by.displayText())
+            .orElse("");
     return task(
         task.name(),
         settlementUrl(task.status()),

@@ -77,19 +77,19 @@ public class AnotherReviewController extends AbstractController {
     Caller caller = view.caller();
     FormData formData = new FormData(sent);
     ReferralForm form = form(view, type, formData);
-    List<FieldError> wrong = form.errors();
-    FormStage stage = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage stage = FormStage.of(formData, errors);
     if (stage != FormStage.SEND) {
-      int status = wrong.isEmpty() ? 200 : form.concurrentEdits().isEmpty() ? 422 : 409;
-      return show(status, stage, caller, form, wrong);
+      int status = errors.isEmpty() ? 200 : form.concurrentEdits().isEmpty() ? 422 : 409;
+      return show(status, stage, caller, form, errors);
     }
     Instant sentAt = clock.instant();
     return OutcomePage.of(
         caseService.execute(
-            caller.who(),
+            caller.user(),
             reference,
             form.openReviewCommand(),
-            ReferralDeduplicator.terms(formData, reference + " " + type, sentAt)),
+            ReferralDeduplicator.options(formData, reference + " " + type, sentAt)),
         caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, reference),
@@ -100,13 +100,13 @@ public class AnotherReviewController extends AbstractController {
   }
 
   private Response show(
-      int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> wrong) {
+      int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "cases/referral/" + stage.template() + ".vm",
         CaseHeader.subpage(form.into().orElseThrow(), "Open: " + form.type().name())
-            .failing(!wrong.isEmpty()),
-        form.page(url(caller), wrong));
+            .failing(!errors.isEmpty()),
+        form.page(url(caller), errors));
   }
 
   private ReferralForm form(CaseView view, String type, FormData formData) {

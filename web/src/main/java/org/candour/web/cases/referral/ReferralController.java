@@ -78,17 +78,17 @@ public class ReferralController extends AbstractController {
     Caller caller = caller();
     FormData formData = new FormData(sent);
     ReferralForm form = form(caller, type, formData);
-    List<FieldError> wrong = new ArrayList<>(form.errors());
+    List<FieldError> errors = new ArrayList<>(form.errors());
     form.family()
-        .ifPresent(family -> wrong.addAll(family.errors(LondonTime.dayOf(clock.instant()))));
-    FormStage stage = FormStage.of(formData, wrong);
+        .ifPresent(family -> errors.addAll(family.errors(LondonTime.dayOf(clock.instant()))));
+    FormStage stage = FormStage.of(formData, errors);
     if (stage != FormStage.SEND) {
-      return show(wrong.isEmpty() ? 200 : 422, stage, caller, form, wrong);
+      return show(errors.isEmpty() ? 200 : 422, stage, caller, form, errors);
     }
     Instant sentAt = clock.instant();
     return OutcomePage.of(
         caseService.refer(
-            caller.who(), form.command(), ReferralDeduplicator.terms(formData, type, sentAt)),
+            caller.user(), form.command(), ReferralDeduplicator.options(formData, type, sentAt)),
         made ->
             PageResponses.redirectTo(
                 CaseHeader.url(caller, made.reference()),
@@ -99,14 +99,14 @@ public class ReferralController extends AbstractController {
   }
 
   private Response show(
-      int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> wrong) {
+      int status, FormStage stage, Caller caller, ReferralForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "cases/referral/" + stage.template() + ".vm",
         Page.of(caller, MenuSection.REFER, "Refer: " + form.type().name())
             .withBreadcrumbs(Link.to("Refer a case", url(caller)))
-            .failing(!wrong.isEmpty()),
-        form.page(url(caller), wrong)
+            .failing(!errors.isEmpty()),
+        form.page(url(caller), errors)
             .withEarlierReferrals(
                 stage == FormStage.CHECK ? earlierReferrals(caller, form) : List.of()));
   }
@@ -118,7 +118,7 @@ public class ReferralController extends AbstractController {
   private List<ReferralPage.EarlierReferral> earlierReferrals(Caller caller, ReferralForm form) {
     List<Map<String, Value>> relatives =
         form.family().map(ReferralFamilyForm::relatives).orElse(List.of());
-    return listService.referredBefore(caller.who(), form.allFacts(), relatives).stream()
+    return listService.referredBefore(caller.user(), form.allFacts(), relatives).stream()
         .map(
             row ->
                 new ReferralPage.EarlierReferral(
@@ -138,6 +138,6 @@ public class ReferralController extends AbstractController {
   }
 
   private static String url(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "refer");
+    return Urls.of("p", caller.user().partnership().value(), "refer");
   }
 }

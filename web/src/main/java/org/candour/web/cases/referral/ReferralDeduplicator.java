@@ -43,7 +43,7 @@ final class ReferralDeduplicator {
    * Returns the command options, with an idempotency key derived from the answers instead of from
    * the page.
    */
-  static CommandOptions terms(FormData formData, String scope, Instant now) {
+  static CommandOptions options(FormData formData, String scope, Instant now) {
     CommandOptions options = CommandOptionFields.options(formData);
     String answers =
         formData.carried().stream()
@@ -64,9 +64,9 @@ final class ReferralDeduplicator {
     return view.history().stream()
         .filter(
             entry ->
-                entry.what() instanceof ReviewOpened reviewOpened
+                entry.event() instanceof ReviewOpened reviewOpened
                     && reviewOpened.type().equals(type))
-        .filter(entry -> entry.metadata().by().person().equals(view.caller().who().person()))
+        .filter(entry -> entry.metadata().by().person().equals(view.caller().user().person()))
         .map(JournalEntry::metadata)
         .reduce((earlier, later) -> later)
         .filter(metadata -> metadata.recorded().isBefore(now.minus(DOUBLE_CLICK_WINDOW)))

@@ -121,7 +121,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
           field, "You have added a person and also selected “" + label + "”. Remove one of them");
     }
     List<Map<String, Value>> rows =
-        relatives().stream().limit(field.most()).map(relative -> row(field, relative)).toList();
+        relatives().stream().limit(field.maxRows()).map(relative -> row(field, relative)).toList();
     return new FormAnswers(Map.of(field.id(), new Value.Rows(rows)), List.of());
   }
 
@@ -143,7 +143,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                           ? new Value.Text(
                               source(part)
                                   .orElseThrow()
-                                  .words(value)
+                                  .displayText(value)
                                   .replaceAll("\\s*\\R\\s*", ", "))
                           : value)
               .filter(value -> part.validate(value).isEmpty())
@@ -202,7 +202,7 @@ record ReferralFamilyForm(Framework framework, FormData submitted) {
                   .flatMap(
                       field ->
                           Stream.ofNullable(details.get(field.id()))
-                              .map(value -> field.label() + ": " + field.words(value)))
+                              .map(value -> field.label() + ": " + field.displayText(value)))
                   .collect(Collectors.joining(". "))));
     }
     return lines;

@@ -47,7 +47,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     return new ReferralForm(type, caller, formData, Optional.empty());
   }
 
-  ReferralPage page(String address, List<FieldError> wrong) {
+  ReferralPage page(String address, List<FieldError> errors) {
     return new ReferralPage(
         type.name(),
         into.map(CaseHeader::name).orElse(""),
@@ -55,23 +55,23 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         address,
         ReasonView.of(type.referral().rule()),
         agencies(),
-        FieldError.messageFor("agency", wrong),
+        FieldError.messageFor("agency", errors),
         AnswerLine.of(known(), knownFacts().values()),
         into.map(v -> CaseHeader.url(caller, v.reference()) + "/facts").orElse(""),
-        fields().stream().map(f -> factQuestion(f, wrong)).toList(),
-        type.referral().asks().stream()
+        fields().stream().map(f -> factQuestion(f, errors)).toList(),
+        type.referral().questions().stream()
             .filter(a -> !isFamilyQuestion(a) && !isFact(a))
-            .map(a -> question(a, wrong))
+            .map(a -> question(a, errors))
             .toList(),
         answers(),
         formData.carried(),
         revision().shown(),
         dateWarnings().asked(),
-        CommandOptionFields.of(formData, needsOverrideReason(wrong), "", wrong),
-        ErrorSummary.of(wrong),
+        CommandOptionFields.of(formData, needsOverrideReason(errors), "", errors),
+        ErrorSummary.of(errors),
         List.of(),
         family().stream()
-            .map(family -> family.section(familyQuestion().map(a -> question(a, wrong)), wrong))
+            .map(family -> family.section(familyQuestion().map(a -> question(a, errors)), errors))
             .toList());
   }
 
@@ -84,7 +84,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   /** Returns the framework's own question about the family, if the family part answers it. */
   private Optional<PathwayQuestion> familyQuestion() {
-    return asks().stream().filter(this::isFamilyQuestion).findFirst();
+    return questions().stream().filter(this::isFamilyQuestion).findFirst();
   }
 
   private boolean isFamilyQuestion(PathwayQuestion question) {
@@ -98,12 +98,12 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
 
   /** Returns the answers to the referral's questions, wherever on the form they were given. */
   private FormAnswers questionAnswers() {
-    List<PathwayQuestion> asks = asks();
+    List<PathwayQuestion> questions = questions();
     List<FormAnswers> parts = new ArrayList<>();
-    asks.stream().filter(this::isFact).map(this::answerFromFact).forEach(parts::add);
+    questions.stream().filter(this::isFact).map(this::answerFromFact).forEach(parts::add);
     parts.add(
         FormAnswers.of(
-            asks.stream().filter(a -> !isFamilyQuestion(a) && !isFact(a)).toList(), formData));
+            questions.stream().filter(a -> !isFamilyQuestion(a) && !isFact(a)).toList(), formData));
     familyQuestion().ifPresent(asked -> parts.add(family().orElseThrow().answer(asked)));
     Map<String, Value> values = new LinkedHashMap<>();
     parts.forEach(part -> values.putAll(part.values()));
@@ -130,20 +130,22 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     return fields().stream().anyMatch(f -> f.id().equals(fact)) ? FormAnswers.FACT + fact : "";
   }
 
-  private Question factQuestion(Field fact, List<FieldError> wrong) {
+  private Question factQuestion(Field fact, List<FieldError> errors) {
     String name = FormAnswers.FACT + fact.id();
     if (decidesEligibility(fact)) {
-      return Question.of(name, fact, Optional.empty(), false, formData, wrong).asRequired();
+      return Question.of(name, fact, Optional.empty(), false, formData, errors).asRequired();
     }
     Optional<PathwayQuestion> asked =
-        type.referral().asks().stream().filter(a -> a.field().id().equals(fact.id())).findFirst();
+        type.referral().questions().stream()
+            .filter(a -> a.field().id().equals(fact.id()))
+            .findFirst();
     return Question.of(
         name,
         fact,
         asked.flatMap(PathwayQuestion::rule),
         asked.map(a -> a.mustBe().isEmpty()).orElse(true),
         formData,
-        wrong);
+        errors);
   }
 
   /** Whether the referral is always refused while this fact is unknown. */
@@ -177,18 +179,18 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
         .toList();
   }
 
-  private boolean needsOverrideReason(List<FieldError> wrong) {
-    return wrong.stream().anyMatch(FieldError::yields);
+  private boolean needsOverrideReason(List<FieldError> errors) {
+    return errors.stream().anyMatch(FieldError::overridable);
   }
 
-  private Question question(PathwayQuestion question, List<FieldError> wrong) {
+  private Question question(PathwayQuestion question, List<FieldError> errors) {
     return Question.of(
         FormAnswers.ANSWER + question.field().id(),
         question.field(),
         question.rule(),
         question.rule().isPresent() && question.mustBe().isEmpty(),
         formData,
-        wrong);
+        errors);
   }
 
   /**
@@ -264,33 +266,34 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (!caller.framework().agencies().containsKey(agency())) {
-      wrong.add(FieldError.input("agency", "Select the agency making the referral"));
+      errors.add(FieldError.input("agency", "Select the agency making the referral"));
     }
-    wrong.addAll(concurrentEdits());
-    wrong.addAll(facts().errors());
-    wrong.addAll(missingFacts());
-    wrong.addAll(dateWarnings().errors());
-    wrong.addAll(questionAnswers().errors());
-    wrong.addAll(CommandOptionFields.validate(formData));
-    return wrong;
+    errors.addAll(concurrentEdits());
+    errors.addAll(facts().errors());
+    errors.addAll(missingFacts());
+    errors.addAll(dateWarnings().errors());
+    errors.addAll(questionAnswers().errors());
+    errors.addAll(CommandOptionFields.validate(formData));
+    return errors;
   }
 
   private FormAnswers facts() {
     return FormAnswers.read(FormAnswers.FACT, fields(), formData);
   }
 
-  private List<PathwayQuestion> asks() {
+  private List<PathwayQuestion> questions() {
     Facts facts = allFacts();
-    return type.referral().asks().stream().filter(a -> a.applies("", facts)).toList();
+    return type.referral().questions().stream().filter(a -> a.applies("", facts)).toList();
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
     boolean asked =
-        type.referral().asks().stream().anyMatch(a -> a.field().id().equals(field) && !isFact(a));
+        type.referral().questions().stream()
+            .anyMatch(a -> a.field().id().equals(field) && !isFact(a));
     String control =
         asked
             ? FormAnswers.ANSWER + field
@@ -314,15 +317,15 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     lines.addAll(AnswerLine.of(fields(), facts().values()));
     lines.addAll(
         AnswerLine.of(
-            asks().stream()
+            questions().stream()
                 .filter(a -> !isFact(a))
                 .filter(a -> !isFamilyQuestion(a) || family().orElseThrow().relatives().isEmpty())
                 .map(PathwayQuestion::field)
                 .toList(),
             questionAnswers().values()));
     // The form shows conditional questions before it knows whether they apply.
-    List<PathwayQuestion> applicable = asks();
-    type.referral().asks().stream()
+    List<PathwayQuestion> applicable = questions();
+    type.referral().questions().stream()
         .filter(a -> !applicable.contains(a) && !isFact(a))
         .filter(a -> !formData.text(FormAnswers.ANSWER + a.field().id()).isEmpty())
         .forEach(
@@ -334,7 +337,7 @@ record ReferralForm(ReviewType type, Caller caller, FormData formData, Optional<
     if (formData.is("basis", "report")) {
       CommandOptionFields.options(formData)
           .happened()
-          .ifPresent(w -> lines.add(new AnswerLine("Received", w.words())));
+          .ifPresent(w -> lines.add(new AnswerLine("Received", w.displayText())));
     }
     return lines;
   }

@@ -41,10 +41,10 @@ public record ReviewTypeOption(
     return new ReviewTypeOption(
         type.name(),
         address + Urls.of(type.id()),
-        type.rule().says() + cutOffNote(type),
+        type.rule().text() + cutOffNote(type),
         by.isEmpty() ? "anyone who works for a partner agency" : by,
         type.rule().id().value(),
-        type.rule().cites().words(),
+        type.rule().cites().displayText(),
         had);
   }
 }

@@ -118,7 +118,7 @@ public class AgencyRequestController extends AbstractController {
     if (form.target().step().isEmpty()) {
       return OutcomePage.of(
           caseService.execute(
-              view.caller().who(),
+              view.caller().user(),
               reference,
               form.toInvolvement(),
               CommandOptionFields.options(form.form())),
@@ -192,7 +192,7 @@ public class AgencyRequestController extends AbstractController {
       BiFunction<Integer, List<Reason>, Response> onRefusal) {
     return OutcomePage.of(
         returnRequestService.execute(
-            view.caller().who(), reference, command, CommandOptionFields.options(form)),
+            view.caller().user(), reference, command, CommandOptionFields.options(form)),
         receipt ->
             receipt
                 .map(found -> confirm(open(), command, found))
@@ -211,7 +211,7 @@ public class AgencyRequestController extends AbstractController {
 
   private Response showRequest(
       int status, CaseView view, AgencyRequestForm form, List<FieldError> errors) {
-    TenantUser user = view.caller().who();
+    TenantUser user = view.caller().user();
     List<AgencyOption.Group> groups =
         new AgencyOptionsBuilder(
                 view,
@@ -249,7 +249,8 @@ public class AgencyRequestController extends AbstractController {
   }
 
   private Map<String, Respondents> respondents(CaseView view, Set<String> agencies) {
-    Map<String, Respondents> all = returnRequestService.respondents(view.caller().who(), reference);
+    Map<String, Respondents> all =
+        returnRequestService.respondents(view.caller().user(), reference);
     return agencies.stream()
         .collect(
             Collectors.toMap(

@@ -70,7 +70,7 @@ public record AgencyRequestPage(
         target.waitsFor(),
         target.asked().stream().map(register::agencyName).sorted(NameComparator.UK).toList(),
         target.step().stream()
-            .flatMap(step -> step.step().asks().stream())
+            .flatMap(step -> step.step().questions().stream())
             .map(question -> question.field().label())
             .toList(),
         groups,
@@ -90,7 +90,7 @@ public record AgencyRequestPage(
         deadlineAgencies(register, target, groups, form),
         Question.Parts.of(AgencyRequestForm.DEADLINE, form),
         form.text(AgencyRequestForm.REASON),
-        errors.stream().anyMatch(FieldError::yields)
+        errors.stream().anyMatch(FieldError::overridable)
             || !form.text(AgencyRequestForm.REASON).isEmpty(),
         mailServer,
         UUID.randomUUID().toString(),

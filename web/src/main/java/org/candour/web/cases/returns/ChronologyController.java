@@ -127,17 +127,17 @@ public class ChronologyController extends AbstractController {
   private Response entry(
       TenantUser user, DraftChronology draftChronology, FormData formData, String was) {
     FormAnswers read = FormAnswers.read(ChronologyPage.ENTRY, parts(draftChronology), formData);
-    List<FieldError> wrong = new ArrayList<>(read.errors());
+    List<FieldError> errors = new ArrayList<>(read.errors());
     for (GroupSubfield part : draftChronology.field().parts()) {
       String name = ChronologyPage.ENTRY + part.field().id();
       if (part.needed()
           && !read.values().containsKey(part.field().id())
-          && FieldError.messageFor(name, wrong).isEmpty()) {
-        wrong.add(FieldError.input(name, "Enter “" + part.field().label() + "”"));
+          && FieldError.messageFor(name, errors).isEmpty()) {
+        errors.add(FieldError.input(name, "Enter “" + part.field().label() + "”"));
       }
     }
-    if (!wrong.isEmpty()) {
-      return show(REFUSED, draftChronology, 1, was, formData, wrong, null);
+    if (!errors.isEmpty()) {
+      return show(REFUSED, draftChronology, 1, was, formData, errors, null);
     }
     return execute(
         user,
@@ -219,14 +219,14 @@ public class ChronologyController extends AbstractController {
       int page,
       String was,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       @Nullable String done) {
     return pages.show(
         status,
         "returns/chronology.vm",
         CaseHeader.subpage(draftChronology.view().inCase(), draftChronology.field().label())
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        ChronologyPage.of(draftChronology, page, was, formData, wrong));
+        ChronologyPage.of(draftChronology, page, was, formData, errors));
   }
 }

@@ -28,13 +28,13 @@ public record ChronologyPage(
     String agency,
     String label,
     String hint,
-    String says,
+    String message,
     String action,
     String back,
     List<String> heads,
     List<Row> rows,
     Pager pager,
-    List<Question> asks,
+    List<Question> questions,
     String was,
     String none,
     String key,
@@ -53,7 +53,7 @@ public record ChronologyPage(
       int page,
       String was,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     String address = ReturnPage.url(draftChronology.view());
     ListRows.Page<Row> rows = rows(draftChronology, page, address + PATH);
     return new ChronologyPage(
@@ -68,12 +68,12 @@ public record ChronologyPage(
         was.isEmpty() ? rows.rows() : List.of(),
         Pager.of(rows, address + PATH + "?page="),
         draftChronology.field().parts().stream()
-            .map(part -> question(part, formData, wrong))
+            .map(part -> question(part, formData, errors))
             .toList(),
         was,
         draftChronology.entries().isEmpty() ? draftChronology.field().none().orElse("") : "",
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static ListRows.Page<Row> rows(
@@ -91,15 +91,15 @@ public record ChronologyPage(
   public static List<String> cells(Field field, Map<String, Value> entry) {
     return field.parts().stream()
         .map(GroupSubfield::field)
-        .map(part -> Optional.ofNullable(entry.get(part.id())).map(part::words).orElse(""))
+        .map(part -> Optional.ofNullable(entry.get(part.id())).map(part::displayText).orElse(""))
         .toList();
   }
 
-  private static Question question(GroupSubfield part, FormData formData, List<FieldError> wrong) {
+  private static Question question(GroupSubfield part, FormData formData, List<FieldError> errors) {
     boolean day = part.field().id().equals(Chronology.DAY);
     Question question =
         Question.of(
-            ENTRY + part.field().id(), part.field(), Optional.empty(), day, formData, wrong);
+            ENTRY + part.field().id(), part.field(), Optional.empty(), day, formData, errors);
     return part.needed() ? question.asRequired() : question;
   }
 }

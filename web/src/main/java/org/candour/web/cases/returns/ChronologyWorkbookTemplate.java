@@ -52,6 +52,6 @@ public record ChronologyWorkbookTemplate(Field asked, List<Map<String, Value>> e
 
   private static String cell(Field field, Map<String, Value> entry) {
     Value value = entry.get(field.id());
-    return value == null ? "" : field.words(value);
+    return value == null ? "" : field.displayText(value);
   }
 }

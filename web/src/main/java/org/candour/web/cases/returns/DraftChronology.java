@@ -23,7 +23,7 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
 
   /** Returns a return's chronology, or empty if none is asked for. */
   static Optional<DraftChronology> of(ReturnView view) {
-    return view.asks().stream()
+    return view.askedQuestions().stream()
         .filter(question -> question.field().kind() == FieldKind.CHRONOLOGY)
         .findFirst()
         .map(question -> new DraftChronology(view, question));
@@ -54,7 +54,7 @@ record DraftChronology(ReturnView view, PathwayQuestion question) {
 
   /** Summarises how much has been entered. */
   String summary() {
-    return value().map(value -> field().words(value) + ".").orElse("No entries yet.");
+    return value().map(value -> field().displayText(value) + ".").orElse("No entries yet.");
   }
 
   /** Returns a hash that identifies an entry even if its position changes. */

@@ -10,10 +10,10 @@ import org.candour.web.common.form.Question.Pick;
  *
  * @param state {@code none} if no approval is needed, {@code ask} if the user can request it, or
  *     {@code agree} if the user is the approver
- * @param says the status, as text
- * @param words the manager's comment if it was handed back
+ * @param message the status, as text
+ * @param text the manager's comment if it was handed back
  */
-public record ManagerApprovalPanel(String state, String says, String words, List<Pick> managers) {
+public record ManagerApprovalPanel(String state, String message, String text, List<Pick> managers) {
   public ManagerApprovalPanel {
     managers = List.copyOf(managers);
   }
@@ -23,7 +23,7 @@ public record ManagerApprovalPanel(String state, String says, String words, List
     if (!view.duty().agreedFirst()) {
       return new ManagerApprovalPanel("none", "", "", List.of());
     }
-    String says =
+    String message =
         view.word()
             .map(
                 word ->
@@ -46,7 +46,7 @@ public record ManagerApprovalPanel(String state, String says, String words, List
         view.word().filter(word -> word.theirs() && word.handedBack().isEmpty()).isPresent();
     return new ManagerApprovalPanel(
         awaitsUser ? "agree" : "ask",
-        says,
+        message,
         view.word().flatMap(ReturnView.Approval::handedBack).orElse(""),
         view.colleagues().stream()
             .map(

@@ -26,7 +26,7 @@ public record NilReturnPage(
 
   static NilReturnPage of(ReturnView view, Option option, List<FileView> files) {
     return new NilReturnPage(
-        CaseSubject.of(view.inCase().assessment().facts()).words(),
+        CaseSubject.of(view.inCase().assessment().facts()).displayText(),
         view.agencyName(),
         option.id(),
         option.label(),

@@ -64,7 +64,7 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
   /** Returns the questions of the step that sending the request completes. */
   List<PathwayQuestion> questions(Facts facts) {
     return review.openRequestFor(stepId()).stream()
-        .flatMap(status -> status.step().asks().stream())
+        .flatMap(status -> status.step().questions().stream())
         .filter(question -> question.applies("", facts))
         .toList();
   }
@@ -95,7 +95,7 @@ record RequestTarget(ReviewStatus review, Optional<StepStatus> step) {
         : step.stream()
             .filter(status -> status.state() == StepStatus.State.WAITS)
             .flatMap(status -> status.waitsFor().stream())
-            .map(Reason::says)
+            .map(Reason::message)
             .toList();
   }
 }

@@ -248,11 +248,11 @@ public class ReturnController extends AbstractController {
         now -> PageResponses.redirectTo(ReturnPage.url(form.view()), message),
         (status, reasons) -> {
           ReturnForm now = new ReturnForm(open(user, command.agency()), form.formData());
-          List<FieldError> wrong =
+          List<FieldError> errors =
               status == CONFLICT && !now.concurrentEdits().isEmpty()
                   ? now.concurrentEdits()
                   : reasons.stream().map(now::errors).toList();
-          return show(status, user, now.view(), now.formData(), wrong, null);
+          return show(status, user, now.view(), now.formData(), errors, null);
         });
   }
 
@@ -267,15 +267,15 @@ public class ReturnController extends AbstractController {
       TenantUser user,
       ReturnView view,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       @Nullable String done) {
     return pages.show(
         status,
         "returns/return.vm",
         frame(user, view, view.isReturn() ? "Your return" : view.duty().taskName())
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        ReturnPage.of(view, files(user, view.at()), formData, wrong, now()));
+        ReturnPage.of(view, files(user, view.at()), formData, errors, now()));
   }
 
   private List<FileView> files(TenantUser user, ReturnLocator locator) {

@@ -96,12 +96,12 @@ record ReturnForm(ReturnView view, FormData formData) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>(concurrentEdits());
-    wrong.addAll(
+    List<FieldError> errors = new ArrayList<>(concurrentEdits());
+    errors.addAll(
         FormAnswers.read(FormAnswers.ANSWER, revision().editedFields(), formData).errors().stream()
-            .filter(fieldError -> FieldError.messageFor(fieldError.control(), wrong).isEmpty())
+            .filter(fieldError -> FieldError.messageFor(fieldError.control(), errors).isEmpty())
             .toList());
-    return wrong;
+    return errors;
   }
 
   /** Whether the user has seen the current draft, which is required before sending it. */
@@ -176,7 +176,7 @@ record ReturnForm(ReturnView view, FormData formData) {
         .removeIf(
             answer ->
                 answer.getValue().equals(new Value.Text(""))
-                    || view.asks().stream()
+                    || view.askedQuestions().stream()
                         .noneMatch(
                             question ->
                                 question.field().id().equals(answer.getKey())
@@ -217,7 +217,7 @@ record ReturnForm(ReturnView view, FormData formData) {
     String field = reason.field().orElse("");
     return FieldError.of(
         reason,
-        view.asks().stream().anyMatch(question -> question.field().id().equals(field))
+        view.askedQuestions().stream().anyMatch(question -> question.field().id().equals(field))
             ? FormAnswers.ANSWER + field
             : field.equals("answer") && options().size() > 1
                 ? OPTION

@@ -93,10 +93,10 @@ public record ReturnPage(
    *
    * @param option the only option that it applies to; otherwise empty
    * @param heading the options that it applies to; empty if it applies to all
-   * @param says how much has been entered
+   * @param message how much has been entered
    */
   public record ChronologyLine(
-      String option, String heading, String label, String hint, String says, String error) {}
+      String option, String heading, String label, String hint, String message, String error) {}
 
   /**
    * An attachment.
@@ -109,19 +109,19 @@ public record ReturnPage(
       ReturnView view,
       List<FileView> files,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       Instant now) {
     ReturnForm form = new ReturnForm(view, formData);
     String address = CaseHeader.url(view.inCase().caller(), view.at().reference());
     return new ReturnPage(
         view.inCase().reference(),
         view.isReturn() ? "" : view.duty().taskName(),
-        formData.is("do", "send") && wrong.isEmpty() ? form.blankExpectedQuestions() : List.of(),
-        CaseSubject.of(view.inCase().assessment().facts()).words(),
+        formData.is("do", "send") && errors.isEmpty() ? form.blankExpectedQuestions() : List.of(),
+        CaseSubject.of(view.inCase().assessment().facts()).displayText(),
         view.readers(),
         view.agencyName(),
         dueDates(view.status().due(), now),
-        view.words().orElse(""),
+        view.text().orElse(""),
         url(view),
         address,
         view.inCase().accessManagement().canManage() ? address + "/access" : "",
@@ -135,9 +135,9 @@ public record ReturnPage(
             : form.options().stream()
                 .map(o -> new Pick(o.id(), o.label(), form.option().equals(Optional.of(o.id()))))
                 .toList(),
-        sections(form, wrong),
+        sections(form, errors),
         DraftChronology.of(view)
-            .map(draftChronology -> chronology(draftChronology, form, wrong))
+            .map(draftChronology -> chronology(draftChronology, form, errors))
             .stream()
             .toList(),
         DraftChronology.seenVersion(view),
@@ -161,21 +161,21 @@ public record ReturnPage(
             view.at().step(),
             List.of(view.at().agency()),
             url(view),
-            wrong),
+            errors),
         view.sent().map(sent -> sent(view, sent)).orElse(""),
         view.sent().filter(sent -> sent.read().isEmpty()).isPresent(),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static String withdrawUrl(ReturnView view, FileView file, String address) {
     boolean own =
         view.inCase().history().stream()
-            .filter(entry -> entry.place() == file.place())
+            .filter(entry -> entry.sequence() == file.sequence())
             .anyMatch(
                 entry ->
-                    entry.metadata().by().person().equals(view.inCase().caller().who().person()));
-    return own ? address + "/history/" + file.place() + "/correct?field=withdrawn" : "";
+                    entry.metadata().by().person().equals(view.inCase().caller().user().person()));
+    return own ? address + "/history/" + file.sequence() + "/correct?field=withdrawn" : "";
   }
 
   /** Returns the URL of an agency's return. */
@@ -235,7 +235,7 @@ public record ReturnPage(
         + " was sent by "
         + sent.by()
         + " on "
-        + sent.when().words()
+        + sent.when().displayText()
         + "."
         + sent.read()
             .map(at -> " The decision-makers first read it on " + LondonTime.format(at) + ".")
@@ -243,7 +243,7 @@ public record ReturnPage(
   }
 
   /** Groups the questions by option, starting with those that apply to all options. */
-  private static List<Section> sections(ReturnForm form, List<FieldError> wrong) {
+  private static List<Section> sections(ReturnForm form, List<FieldError> errors) {
     FormData shown = form.revision().forRedisplay();
     Map<Set<String>, List<Question>> by = new LinkedHashMap<>();
     by.put(Set.of(), new ArrayList<>());
@@ -254,7 +254,7 @@ public record ReturnPage(
       Set<String> only = form.options().size() < 2 ? Set.of() : question.onlyFor();
       by.computeIfAbsent(only, none -> new ArrayList<>())
           .add(
-              question(question, form.view().isReturn(), shown, wrong)
+              question(question, form.view().isReturn(), shown, errors)
                   .titled(entryTitles(question, form.view())));
     }
     return by.entrySet().stream()
@@ -280,8 +280,8 @@ public record ReturnPage(
                         .map(
                             row ->
                                 row.size() == 1
-                                    ? row.values().iterator().next().words()
-                                    : fact.words(row))
+                                    ? row.values().iterator().next().displayText()
+                                    : fact.displayText(row))
                     : Stream.<String>empty())
         .toList();
   }
@@ -303,7 +303,7 @@ public record ReturnPage(
   }
 
   private static ChronologyLine chronology(
-      DraftChronology draftChronology, ReturnForm form, List<FieldError> wrong) {
+      DraftChronology draftChronology, ReturnForm form, List<FieldError> errors) {
     return new ChronologyLine(
         soleOption(draftChronology.question().onlyFor(), form),
         form.options().size() < 2
@@ -315,7 +315,7 @@ public record ReturnPage(
                 : ""),
         draftChronology.field().hint().orElse(""),
         draftChronology.summary(),
-        FieldError.messageFor(FormAnswers.ANSWER + draftChronology.field().id(), wrong));
+        FieldError.messageFor(FormAnswers.ANSWER + draftChronology.field().id(), errors));
   }
 
   private static String soleOption(Set<String> only, ReturnForm form) {

@@ -189,14 +189,14 @@ public record ReturnsPageBuilder(
         view.history().stream()
             .filter(
                 candidate ->
-                    candidate.what() instanceof ProgressEvent.StepDone done
+                    candidate.event() instanceof ProgressEvent.StepDone done
                         && done.review().equals(review.review())
                         && done.step().equals(step.step().id())
                         && done.agency().equals(Optional.of(agency)))
             .reduce((earlier, later) -> later);
     boolean nil =
         entry
-            .flatMap(found -> ((ProgressEvent.StepDone) found.what()).answer())
+            .flatMap(found -> ((ProgressEvent.StepDone) found.event()).answer())
             .filter(((Step.Obligation) step.step())::needsNoDetails)
             .isPresent();
     return new ReturnRow(
@@ -208,7 +208,7 @@ public record ReturnsPageBuilder(
         step.byAgency().getOrDefault(agency, ""),
         entry
             .filter(found -> !nil)
-            .map(found -> caseUrl() + "/history#entry-" + found.place())
+            .map(found -> caseUrl() + "/history#entry-" + found.sequence())
             .orElse(""),
         "",
         "");
@@ -219,7 +219,7 @@ public record ReturnsPageBuilder(
         view.history().stream()
             .filter(
                 entry ->
-                    entry.what() instanceof AgencyEvent.AgenciesAsked asked
+                    entry.event() instanceof AgencyEvent.AgenciesAsked asked
                         && asked.again()
                         && asked.review().equals(review.review())
                         && asked.step().equals(step.step().id())

@@ -26,11 +26,11 @@ public class ReturnsTab {
   /** Returns whether this user's partnership sends emails. A practice area never does. */
   public boolean sendsEmail(Caller caller) {
     return config.getOptionalValue("candour.mail.host", String.class).isPresent()
-        && !SandboxId.isSandbox(caller.who().partnership());
+        && !SandboxId.isSandbox(caller.user().partnership());
   }
 
   Response show(CaseView view, Optional<RequestConfirmation> confirmation, String banner) {
-    TenantUser user = view.caller().who();
+    TenantUser user = view.caller().user();
     boolean businessUnit = view.caller().inBusinessUnit();
     return pages.show(
         "returns/returns.vm",

@@ -17,12 +17,12 @@ record SentChronology(CaseView view, JournalEntry entry, Field field, Value valu
    * Returns the chronology of the entry with the given sequence number, or empty if there is none
    * that the user may see.
    */
-  static Optional<SentChronology> at(CaseView view, long place) {
+  static Optional<SentChronology> at(CaseView view, long sequence) {
     return view.history().stream()
-        .filter(entry -> entry.place() == place)
+        .filter(entry -> entry.sequence() == sequence)
         .flatMap(
             entry ->
-                view.words().fields(entry).stream()
+                view.formatter().fields(entry).stream()
                     .filter(field -> field.kind() == FieldKind.CHRONOLOGY)
                     .map(
                         field ->

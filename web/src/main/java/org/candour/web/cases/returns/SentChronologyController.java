@@ -31,7 +31,7 @@ public class SentChronologyController extends AbstractController {
       CaseHeader head,
       String label,
       String from,
-      String says,
+      String message,
       String workbook,
       List<String> heads,
       List<List<String>> rows,
@@ -39,13 +39,13 @@ public class SentChronologyController extends AbstractController {
 
   @GET
   public Response show(
-      @PathParam("place") long place, @QueryParam("page") @DefaultValue("1") int page) {
+      @PathParam("place") long sequence, @QueryParam("page") @DefaultValue("1") int page) {
     CaseView view = openCase(ReadKind.HISTORY);
     String address = CaseHeader.url(view.caller(), reference);
     if (!view.toDeclare().isEmpty()) {
       return PageResponses.redirectTo(address + "/declare");
     }
-    return SentChronology.at(view, place)
+    return SentChronology.at(view, sequence)
         .map(
             sentChronology ->
                 pages.show(
@@ -54,7 +54,7 @@ public class SentChronologyController extends AbstractController {
                     page(
                         sentChronology,
                         Math.max(1, page),
-                        address + "/history/" + place + "/chronology")))
+                        address + "/history/" + sequence + "/chronology")))
         .orElseGet(() -> PageResponses.redirectTo(address + "/history"));
   }
 
@@ -68,10 +68,10 @@ public class SentChronologyController extends AbstractController {
     return new SentPage(
         CaseHeader.of(sentChronology.view(), "/history"),
         sentChronology.field().label(),
-        sentChronology.view().words().title(sentChronology.entry())
+        sentChronology.view().formatter().title(sentChronology.entry())
             + ", "
-            + sentChronology.entry().metadata().happened().words(),
-        sentChronology.field().words(sentChronology.value()),
+            + sentChronology.entry().metadata().happened().displayText(),
+        sentChronology.field().displayText(sentChronology.value()),
         address + "/workbook",
         sentChronology.field().parts().stream().map(part -> part.field().label()).toList(),
         rows,

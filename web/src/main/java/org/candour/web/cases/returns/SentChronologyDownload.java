@@ -22,9 +22,9 @@ public class SentChronologyDownload extends AbstractController {
 
   @GET
   @Heavy
-  public Response workbook(@PathParam("place") long place) {
+  public Response workbook(@PathParam("place") long sequence) {
     CaseView view = openCase(ReadKind.HISTORY);
-    return SentChronology.at(view, place)
+    return SentChronology.at(view, sequence)
         .filter(sentChronology -> view.toDeclare().isEmpty())
         .map(
             sentChronology ->

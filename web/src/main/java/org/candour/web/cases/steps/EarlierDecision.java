@@ -47,7 +47,10 @@ public record EarlierDecision(String name, String outcome, String made, List<Ans
         decision.outcomeLabel().orElseThrow(),
         "Made on "
             + LondonTime.format(decision.met().orElseThrow().day())
-            + decision.takenBy(view.assessment().facts()).map(by -> " by " + by.said()).orElse("")
+            + decision
+                .takenBy(view.assessment().facts())
+                .map(by -> " by " + by.displayText())
+                .orElse("")
             + ".",
         ReviewRecord.current(view, review).answers(decision).stream()
             .map(answer -> new AnswerLine(answer.field().label(), answer.text()))

@@ -55,7 +55,7 @@ public class FactsController extends AbstractController {
     }
     return OutcomePage.of(
         caseService.execute(
-            caller.who(),
+            caller.user(),
             reference,
             new ReviewCommand.RecordFacts(factsForm.changed()),
             CommandOptionFields.options(formData)),
@@ -64,11 +64,11 @@ public class FactsController extends AbstractController {
             show(status, view, formData, reasons.stream().map(factsForm::errors).toList()));
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
     return pages.show(
         status,
         "cases/steps/facts.vm",
-        CaseHeader.subpage(view, "Case details").failing(!wrong.isEmpty()),
-        new FactsForm(view, view.caller(), formData).page(wrong));
+        CaseHeader.subpage(view, "Case details").failing(!errors.isEmpty()),
+        new FactsForm(view, view.caller(), formData).page(errors));
   }
 }

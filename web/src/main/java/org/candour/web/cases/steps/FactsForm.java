@@ -39,14 +39,15 @@ record FactsForm(CaseView view, Caller caller, FormData formData) {
     return new FormMerge(FormAnswers.FACT, fields(), known(), formData);
   }
 
-  FactsPage page(List<FieldError> wrong) {
+  FactsPage page(List<FieldError> errors) {
     FormMerge revision = revision();
     FormData shown = revision.forRedisplay();
     List<Question> questions =
         fields().stream()
             .map(
                 f ->
-                    Question.of(FormAnswers.FACT + f.id(), f, Optional.empty(), true, shown, wrong))
+                    Question.of(
+                        FormAnswers.FACT + f.id(), f, Optional.empty(), true, shown, errors))
             .toList();
     String address = CaseHeader.url(caller, view.reference());
     return new FactsPage(
@@ -57,8 +58,8 @@ record FactsForm(CaseView view, Caller caller, FormData formData) {
         questions,
         revision.shown(),
         dateWarnings().asked(),
-        CommandOptionFields.of(formData, false, "", wrong),
-        ErrorSummary.of(wrong));
+        CommandOptionFields.of(formData, false, "", errors),
+        ErrorSummary.of(errors));
   }
 
   /** Returns an error for each fact that another user changed while this form was open. */
@@ -68,15 +69,15 @@ record FactsForm(CaseView view, Caller caller, FormData formData) {
 
   List<FieldError> errors() {
     FormMerge revision = revision();
-    List<FieldError> wrong = new ArrayList<>(concurrentEdits());
-    wrong.addAll(FormAnswers.read(FormAnswers.FACT, revision.editedFields(), formData).errors());
-    wrong.addAll(revision.clearedFieldErrors());
-    wrong.addAll(dateWarnings().errors());
-    if (wrong.isEmpty() && changed().isEmpty()) {
-      wrong.add(FieldError.input("", "Change at least one of the answers, or cancel"));
+    List<FieldError> errors = new ArrayList<>(concurrentEdits());
+    errors.addAll(FormAnswers.read(FormAnswers.FACT, revision.editedFields(), formData).errors());
+    errors.addAll(revision.clearedFieldErrors());
+    errors.addAll(dateWarnings().errors());
+    if (errors.isEmpty() && changed().isEmpty()) {
+      errors.add(FieldError.input("", "Change at least one of the answers, or cancel"));
     }
-    wrong.addAll(CommandOptionFields.validate(formData));
-    return wrong;
+    errors.addAll(CommandOptionFields.validate(formData));
+    return errors;
   }
 
   private DateWarnings dateWarnings() {

@@ -15,7 +15,7 @@ import org.candour.engine.assessment.Offer.Act;
 import org.candour.engine.assessment.StepStatus;
 
 /** Handles an action that belongs to a body, to which its members agree individually. */
-record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus status) {
+record MemberAgreement(CaseView view, StepForm.Target target, Act act, StepStatus status) {
 
   boolean applies() {
     return !bodies().isEmpty();
@@ -46,7 +46,7 @@ record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus
           default -> Agreed.Act.SETTLE;
         };
     return new DecisionCommand.Agree(
-        place.review(), place.step(), otherAct, to, until, reason, answers);
+        target.review(), target.step(), otherAct, to, until, reason, answers);
   }
 
   /** Explains how the body agrees, and lists which members have agreed to what so far. */
@@ -54,24 +54,24 @@ record MemberAgreement(CaseView view, StepForm.Target place, Act act, StepStatus
     if (!applies()) {
       return List.of();
     }
-    List<String> says = new ArrayList<>();
-    says.add(
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
         "This is for "
-            + bodies().get(0).said()
+            + bodies().get(0).displayText()
             + " to decide. Each member responds here, and the decision takes effect when enough members agree. The business unit can record a decision that has already been made.");
     view.history().stream()
         .filter(
             entry ->
-                entry.what() instanceof Agreed agreed
-                    && agreed.review().equals(place.review())
-                    && agreed.step().equals(place.step()))
+                entry.event() instanceof Agreed agreed
+                    && agreed.review().equals(target.review())
+                    && agreed.step().equals(target.step()))
         .forEach(
             entry ->
-                says.add(
+                sentences.add(
                     view.names().getOrDefault(entry.metadata().by().person().value(), "A member")
                         + ". "
-                        + view.words().of(entry).title()
+                        + view.formatter().of(entry).title()
                         + "."));
-    return says;
+    return sentences;
   }
 }

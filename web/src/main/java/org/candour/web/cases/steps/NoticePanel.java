@@ -12,13 +12,13 @@ import org.candour.web.common.Link;
  * The panel on a step's page for a notice that can be emailed.
  *
  * @param action the URL that sends it; empty if it cannot be sent now
- * @param says its delivery status, or a description of the email
+ * @param sentences its delivery status, or a description of the email
  * @param to the recipients
  * @param others the parties that must be notified by other means
  * @param seeTo a link to the failed deliveries; its URL is empty if there are none
  */
 public record NoticePanel(
-    String action, List<String> says, List<String> to, List<String> others, Link seeTo) {
+    String action, List<String> sentences, List<String> to, List<String> others, Link seeTo) {
   private static final Link NO_LINK = Link.to("", "");
 
   /** Returns the empty panel, for a step without a notice. */
@@ -40,13 +40,13 @@ public record NoticePanel(
     }
     List<String> before = notice.told().map(NoticePanel::describeEarlierMail).stream().toList();
     if (notice.canBeSent()) {
-      String says =
+      String message =
           "The email says “"
-              + notice.says()
+              + notice.message()
               + "”, with the case reference and a link. It contains no personal details. It will be sent to:";
       return new NoticePanel(
           action,
-          Stream.concat(before.stream(), Stream.of(says)).toList(),
+          Stream.concat(before.stream(), Stream.of(message)).toList(),
           names(notice.to()),
           notice.manualRecipients(),
           NO_LINK);
@@ -65,7 +65,7 @@ public record NoticePanel(
     return "It was sent to "
         + Sentence.and(names(notified.people()))
         + " by email, most recently on "
-        + notified.last().words()
+        + notified.last().displayText()
         + ".";
   }
 
@@ -84,6 +84,6 @@ public record NoticePanel(
 
   /** Whether the panel has any content. */
   public boolean shown() {
-    return !says.isEmpty() || !others.isEmpty();
+    return !sentences.isEmpty() || !others.isEmpty();
   }
 }

@@ -32,7 +32,7 @@ public class RecordConfirmationController extends AbstractController {
   @Inject CaseService caseService;
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @GET
   public Response form() {
@@ -44,13 +44,13 @@ public class RecordConfirmationController extends AbstractController {
   public Response submit(MultivaluedMap<String, String> form) {
     CaseView view = openCase();
     FormData formData = new FormData(form);
-    RecordConfirmationForm filled = new RecordConfirmationForm(place, formData);
+    RecordConfirmationForm filled = new RecordConfirmationForm(sequence, formData);
     if (!filled.errors().isEmpty()) {
       return show(422, view, formData, filled.errors());
     }
     return OutcomePage.of(
         caseService.execute(
-            view.caller().who(),
+            view.caller().user(),
             reference,
             filled.command(),
             CommandOptionFields.options(formData)),
@@ -61,13 +61,14 @@ public class RecordConfirmationController extends AbstractController {
             show(status, openCase(), formData, reasons.stream().map(filled::errors).toList()));
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
     RecordConfirmationPage page =
-        RecordConfirmationPage.of(view, place, formData, wrong).orElseThrow(NotFoundException::new);
+        RecordConfirmationPage.of(view, sequence, formData, errors)
+            .orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "cases/steps/recorded.vm",
-        CaseHeader.subpage(view, "Confirm the record of the meeting").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, "Confirm the record of the meeting").failing(!errors.isEmpty()),
         page);
   }
 }

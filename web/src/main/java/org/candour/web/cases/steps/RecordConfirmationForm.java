@@ -14,7 +14,7 @@ import org.candour.web.common.form.FieldError;
 import org.candour.web.common.form.FormData;
 
 /** A user's confirmation or dispute of an entry that is based on a meeting. */
-record RecordConfirmationForm(long place, FormData formData) {
+record RecordConfirmationForm(long sequence, FormData formData) {
   static final String ANSWER = "answer";
   static final String TEXT = "text";
 
@@ -31,12 +31,12 @@ record RecordConfirmationForm(long place, FormData formData) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (chosen().findAny().isEmpty()) {
-      wrong.add(FieldError.input(ANSWER, "Choose whether it is right"));
+      errors.add(FieldError.input(ANSWER, "Choose whether it is right"));
     }
-    wrong.addAll(CommandOptionFields.checkLength(TEXT, formData));
-    return wrong;
+    errors.addAll(CommandOptionFields.checkLength(TEXT, formData));
+    return errors;
   }
 
   FieldError errors(Reason reason) {
@@ -46,7 +46,7 @@ record RecordConfirmationForm(long place, FormData formData) {
   /** Builds the command. Call only if the form is valid. */
   CaseCommand command() {
     return new CorrectionCommand.AnswerRecord(
-        place,
+        sequence,
         chosen().findFirst().orElseThrow(),
         Optional.of(formData.text(TEXT)).filter(text -> !text.isEmpty()));
   }

@@ -32,7 +32,7 @@ public record RecordConfirmationPage(
     String action,
     String back,
     String what,
-    List<String> says,
+    List<String> sentences,
     String when,
     String by,
     boolean waits,
@@ -49,16 +49,16 @@ public record RecordConfirmationPage(
   public record Present(String name, String as, String vote) {}
 
   static Optional<RecordConfirmationPage> of(
-      CaseView view, long place, FormData formData, List<FieldError> wrong) {
+      CaseView view, long sequence, FormData formData, List<FieldError> errors) {
     return view.history().stream()
-        .filter(entry -> entry.place() == place)
+        .filter(entry -> entry.sequence() == sequence)
         .findFirst()
         .flatMap(
             entry ->
                 entry
-                    .what()
+                    .event()
                     .basedOnSitting()
-                    .map(sitting -> of(view, entry, sitting, formData, wrong)));
+                    .map(sitting -> of(view, entry, sitting, formData, errors)));
   }
 
   private static RecordConfirmationPage of(
@@ -66,24 +66,24 @@ public record RecordConfirmationPage(
       JournalEntry entry,
       Sitting sitting,
       FormData formData,
-      List<FieldError> wrong) {
-    FormattedEntry words = view.words().of(entry);
+      List<FieldError> errors) {
+    FormattedEntry formatted = view.formatter().of(entry);
     String base = CaseHeader.url(view.caller(), view.reference());
     return new RecordConfirmationPage(
         CaseHeader.name(view),
-        base + Urls.of("history", Long.toString(entry.place()), "meeting"),
+        base + Urls.of("history", Long.toString(entry.sequence()), "meeting"),
         base,
-        words.title(),
-        words.says(),
-        entry.metadata().happened().words(),
+        formatted.title(),
+        formatted.sentences(),
+        entry.metadata().happened().displayText(),
         name(view, entry.metadata().by().person())
             + " on "
             + LondonTime.format(entry.metadata().recorded()),
         KnownEntry.upTo(java.time.Instant.MAX, view.history()).stream()
-            .anyMatch(known -> known.place() == entry.place() && known.awaitsConfirmation()),
+            .anyMatch(known -> known.sequence() == entry.sequence() && known.awaitsConfirmation()),
         view.assessment().findings().stream()
-            .filter(finding -> finding.place() == entry.place())
-            .map(finding -> finding.reason().says())
+            .filter(finding -> finding.sequence() == entry.sequence())
+            .map(finding -> finding.reason().message())
             .toList(),
         mayRespond(view, sitting),
         sitting.present().stream()
@@ -99,16 +99,16 @@ public record RecordConfirmationPage(
                         formData.is(
                             RecordConfirmationForm.ANSWER, RecordConfirmationForm.code(answer))))
             .toList(),
-        FieldError.messageFor(RecordConfirmationForm.ANSWER, wrong),
+        FieldError.messageFor(RecordConfirmationForm.ANSWER, errors),
         formData.text(RecordConfirmationForm.TEXT),
-        FieldError.messageFor(RecordConfirmationForm.TEXT, wrong),
-        CommandOptionFields.of(formData, false, "", wrong).key(),
-        ErrorSummary.of(wrong));
+        FieldError.messageFor(RecordConfirmationForm.TEXT, errors),
+        CommandOptionFields.of(formData, false, "", errors).key(),
+        ErrorSummary.of(errors));
   }
 
   /** Whether the user may respond: an attendee, or the business unit, which confirms the record. */
   private static boolean mayRespond(CaseView view, Sitting sitting) {
-    PersonId person = view.caller().who().person();
+    PersonId person = view.caller().user().person();
     return view.caller().inBusinessUnit()
         || sitting.present().stream().anyMatch(attendee -> attendee.person().equals(person));
   }

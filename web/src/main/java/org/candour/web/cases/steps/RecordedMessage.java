@@ -11,10 +11,10 @@ final class RecordedMessage {
 
   /** A report of something that broke a rule is saved without effect, which is not a success. */
   static FlashMessage after(CaseView before, CaseView after) {
-    long known = before.history().stream().mapToLong(JournalEntry::place).max().orElse(0);
+    long known = before.history().stream().mapToLong(JournalEntry::sequence).max().orElse(0);
     boolean breach =
         after.history().stream()
-            .filter(entry -> entry.place() > known && !entry.effective())
+            .filter(entry -> entry.sequence() > known && !entry.effective())
             .flatMap(entry -> entry.verdict().marks().stream())
             .anyMatch(flag -> flag.kind() == EntryFlag.Kind.BREACH);
     return breach ? FlashMessage.NOT_COUNTED : FlashMessage.RECORDED;

@@ -172,7 +172,7 @@ public class StepController extends AbstractController {
   /** Returns the questions that the signed-off report answers, if this step sends one. */
   private List<String> answeredByReport(CaseView view) {
     return ReportSummary.sentAt(view, review, step).filter(ReportSummary::signedOff).isPresent()
-        ? reportService.coveredQuestions(view.caller().who(), reference, review)
+        ? reportService.coveredQuestions(view.caller().user(), reference, review)
         : List.of();
   }
 
@@ -185,14 +185,14 @@ public class StepController extends AbstractController {
       act = DO;
       return notice(view, formData);
     }
-    Optional<StepForm> open = StepForm.of(view, view.caller(), place(), formData);
+    Optional<StepForm> open = StepForm.of(view, view.caller(), target(), formData);
     if (open.isEmpty()) {
       return alreadyDone(view, formData);
     }
     StepForm stepForm = open.get();
-    List<FieldError> wrong = stepForm.errors();
-    if (!wrong.isEmpty()) {
-      return show(422, view, formData, wrong);
+    List<FieldError> errors = stepForm.errors();
+    if (!errors.isEmpty()) {
+      return show(422, view, formData, errors);
     }
     CaseCommand command = stepForm.command();
     if (command.requiresVersionCheck() && !CommandOptionFields.hasVersionTag(formData)) {
@@ -200,13 +200,13 @@ public class StepController extends AbstractController {
     }
     return OutcomePage.of(
         caseService.execute(
-            view.caller().who(), reference, command, CommandOptionFields.options(formData)),
+            view.caller().user(), reference, command, CommandOptionFields.options(formData)),
         caseView ->
             PageResponses.redirectTo(
                 CaseHeader.url(view.caller(), reference), RecordedMessage.after(view, caseView)),
         (status, reasons) -> {
           CaseView now = openCase();
-          return StepForm.of(now, now.caller(), place(), formData).isEmpty()
+          return StepForm.of(now, now.caller(), target(), formData).isEmpty()
               ? alreadyDone(now, formData)
               : show(status, now, formData, reasons.stream().map(stepForm::errors).toList());
         });
@@ -215,7 +215,7 @@ public class StepController extends AbstractController {
   private Response notice(CaseView view, FormData formData) {
     return OutcomePage.of(
         caseService.execute(
-            view.caller().who(),
+            view.caller().user(),
             reference,
             new ProgressCommand.SendNotice(review, step),
             CommandOptionFields.options(formData)),
@@ -224,7 +224,7 @@ public class StepController extends AbstractController {
         (status, reasons) -> {
           CaseView now = openCase();
           FormData nothing = FormData.empty();
-          return StepForm.of(now, now.caller(), place(), nothing).isEmpty()
+          return StepForm.of(now, now.caller(), target(), nothing).isEmpty()
               ? alreadyDone(now, formData)
               : show(
                   status,
@@ -253,21 +253,24 @@ public class StepController extends AbstractController {
             .orElseThrow(NotFoundException::new);
   }
 
-  private StepForm.Target place() {
+  private StepForm.Target target() {
     return new StepForm.Target(review, step, act);
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
-    StepPage page = requireForm(view, formData).page(wrong, notice(view));
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
+    StepPage page = requireForm(view, formData).page(errors, notice(view));
     return pages.show(
-        status, TEMPLATE, CaseHeader.subpage(view, page.heading()).failing(!wrong.isEmpty()), page);
+        status,
+        TEMPLATE,
+        CaseHeader.subpage(view, page.heading()).failing(!errors.isEmpty()),
+        page);
   }
 
   /** Returns the notice panel, which is empty if this installation sends no email. */
   private NoticePanel notice(CaseView view) {
     boolean sends = config.getOptionalValue("candour.mail.host", String.class).isPresent();
     return sends && act.equals(DO)
-        ? noticeService.of(view.caller().who(), reference).stream()
+        ? noticeService.of(view.caller().user(), reference).stream()
             .flatMap(List::stream)
             .filter(
                 noticeView -> noticeView.review().equals(review) && noticeView.step().equals(step))
@@ -284,6 +287,6 @@ public class StepController extends AbstractController {
   }
 
   private StepForm requireForm(CaseView view, FormData formData) {
-    return StepForm.of(view, view.caller(), place(), formData).orElseThrow(NotFoundException::new);
+    return StepForm.of(view, view.caller(), target(), formData).orElseThrow(NotFoundException::new);
   }
 }

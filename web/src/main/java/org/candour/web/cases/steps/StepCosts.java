@@ -20,14 +20,19 @@ final class StepCosts {
     Commission commission = Commission.in(view.history(), review);
     if (step.dependsOn(RecordFigure.CANDIDATES)) {
       return commission.candidates().stream()
-          .map(candidate -> candidate.name() + " has quoted " + candidate.quote().words() + ".")
+          .map(
+              candidate ->
+                  candidate.name() + " has quoted " + candidate.quote().displayText() + ".")
           .toList();
     }
     Costs costs = commission.costs();
-    String total = "The total cost is " + new Value.Money(costs.total()).words();
+    String total = "The total cost is " + new Value.Money(costs.total()).displayText();
     if (costs.overspend() > 0) {
       return List.of(
-          total + ", which is " + new Value.Money(costs.overspend()).words() + " over budget.");
+          total
+              + ", which is "
+              + new Value.Money(costs.overspend()).displayText()
+              + " over budget.");
     }
     return costs.lines().isEmpty() ? List.of() : List.of(total + ".");
   }

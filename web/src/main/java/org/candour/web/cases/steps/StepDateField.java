@@ -39,7 +39,7 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
   }
 
   /** Builds the view model. */
-  StepPage.Day toView(List<FieldError> wrong) {
+  StepPage.Day toView(List<FieldError> errors) {
     FormData formData = isRequired() ? said : FormData.empty();
     return new StepPage.Day(
         field(),
@@ -50,7 +50,7 @@ record StepDateField(Act act, ReviewStatus review, StepStatus step, FormData sai
                 + step.planned().map(when -> ", now " + LondonTime.format(when.day())).orElse("")
                 + ". For example, 14 1 2026",
         Question.Parts.of(field(), formData),
-        isRequired() ? FieldError.messageFor(field(), wrong) : "",
+        isRequired() ? FieldError.messageFor(field(), errors) : "",
         isRequired() ? date().map(LocalDate::toString).orElse("") : "");
   }
 

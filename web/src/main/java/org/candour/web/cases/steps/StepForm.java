@@ -44,7 +44,7 @@ final class StepForm {
 
   private final CaseView view;
   private final Caller caller;
-  private final Target place;
+  private final Target target;
   private final FormData formData;
   private final Offer offer;
   private final StepStatus stepStatus;
@@ -59,31 +59,31 @@ final class StepForm {
   private StepForm(
       CaseView view,
       Caller caller,
-      Target place,
+      Target target,
       FormData formData,
       Offer offer,
       StepStatus status) {
     this.view = view;
     this.caller = caller;
-    this.place = place;
+    this.target = target;
     this.formData = formData;
     this.offer = offer;
     this.stepStatus = status;
   }
 
   /** Returns the form, or empty if the action is not offered. */
-  static Optional<StepForm> of(CaseView view, Caller caller, Target place, FormData formData) {
+  static Optional<StepForm> of(CaseView view, Caller caller, Target target, FormData formData) {
     return view.assessment()
-        .review(place.review())
+        .review(target.review())
         .flatMap(
             r ->
-                r.step(place.step())
+                r.step(target.step())
                     .flatMap(
                         s ->
                             r.offers().stream()
-                                .filter(o -> o.step().equals(place.step()) && place.is(o.act()))
+                                .filter(o -> o.step().equals(target.step()) && target.is(o.act()))
                                 .reduce(StepForm::mergeOffers)
-                                .map(o -> new StepForm(view, caller, place, formData, o, s))));
+                                .map(o -> new StepForm(view, caller, target, formData, o, s))));
   }
 
   /** Merges two offers, so that a step's extendable limits become options of one form. */
@@ -91,47 +91,47 @@ final class StepForm {
     List<Offer.Choice> options = new ArrayList<>(offer.options());
     options.addAll(other.options());
     return new Offer(
-        offer.act(), offer.step(), offer.label(), offer.refused(), options, offer.asks());
+        offer.act(), offer.step(), offer.label(), offer.refused(), options, offer.questions());
   }
 
-  StepPage page(List<FieldError> wrong, NoticePanel notice) {
+  StepPage page(List<FieldError> errors, NoticePanel notice) {
     boolean choosing = choosesFirst() && chosen().isEmpty();
     boolean asksReason = ACTS_NEEDING_REASON.contains(offer.act());
     return new StepPage(
         view.reference(),
         CaseHeader.name(view),
-        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), place.review())
-            + Urls.of(place.step(), place.act()),
+        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), target.review())
+            + Urls.of(target.step(), target.act()),
         CaseHeader.url(caller, view.reference()),
         offer.label(),
         stepStatus.step().owner().name(),
         ReasonView.of(stepStatus.step().rule()),
         ReasonView.of(offer.refused()),
         Stream.concat(
-                StepCosts.of(view, place.review(), stepStatus.step()).stream(),
+                StepCosts.of(view, target.review(), stepStatus.step()).stream(),
                 byMembers().explanation().stream())
             .toList(),
-        OutstandingReturnsWarning.of(view, place.review(), offer.act()),
+        OutstandingReturnsWarning.of(view, target.review(), offer.act()),
         EarlierDecision.answeredBy(
-            view, view.assessment().review(place.review()).orElseThrow(), place.step()),
-        PlanSummary.of(view, place.review(), stepStatus.step()),
+            view, view.assessment().review(target.review()).orElseThrow(), target.step()),
+        PlanSummary.of(view, target.review(), stepStatus.step()),
         choosing,
         choosesFirst() ? chosen().map(Offer.Choice::label).orElse("") : "",
         formData.text("option"),
         legend(),
         visibleOptions().stream().map(o -> OptionView.of(o, formData.text("option"))).toList(),
         agencies(),
-        choosing ? List.of() : asks().stream().map(a -> question(a, wrong)).toList(),
-        day().toView(wrong),
+        choosing ? List.of() : questions().stream().map(a -> question(a, errors)).toList(),
+        day().toView(errors),
         asksReason,
         formData.text("reason"),
-        FieldError.messageFor("reason", wrong),
-        commandOptions(wrong),
-        ErrorSummary.of(wrong),
+        FieldError.messageFor("reason", errors),
+        commandOptions(errors),
+        ErrorSummary.of(errors),
         notice,
-        ReportSummary.sentAt(view, place.review(), place.step()).stream().toList(),
+        ReportSummary.sentAt(view, target.review(), target.step()).stream().toList(),
         answeredByReport(),
-        documents(wrong),
+        documents(errors),
         view.assessment()
             .matter()
             .flatMap(matter -> matter.type().audit())
@@ -139,32 +139,34 @@ final class StepForm {
             .isPresent());
   }
 
-  private CommandOptionFields commandOptions(List<FieldError> wrong) {
+  private CommandOptionFields commandOptions(List<FieldError> errors) {
     CommandOptionFields fields =
-        CommandOptionFields.of(formData, needsOverrideReason(wrong), view.tag(), wrong);
+        CommandOptionFields.of(formData, needsOverrideReason(errors), view.tag(), errors);
     Owner owner = stepStatus.takenBy(view.assessment().facts()).orElse(stepStatus.step().owner());
-    return view.isReportOnly(place.review(), offer) ? fields.reportingFor(owner.said()) : fields;
+    return view.isReportOnly(target.review(), offer)
+        ? fields.reportingFor(owner.displayText())
+        : fields;
   }
 
-  private StepDocuments documents(List<FieldError> wrong) {
+  private StepDocuments documents(List<FieldError> errors) {
     String url =
-        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), place.review())
-            + Urls.of(place.step(), place.act());
-    return offer.asks().isEmpty() && offer.act() != Act.DO
+        CaseHeader.stepsUrl(CaseHeader.url(caller, view.reference()), target.review())
+            + Urls.of(target.step(), target.act());
+    return offer.questions().isEmpty() && offer.act() != Act.DO
         ? StepDocuments.NONE
         : StepDocuments.of(
             view,
-            place.review(),
-            place.step(),
+            target.review(),
+            target.step(),
             agencies().stream().map(Question.Pick::value).toList(),
             url,
-            wrong);
+            errors);
   }
 
   private boolean answeredByReport() {
     return view
         .assessment()
-        .review(place.review())
+        .review(target.review())
         .flatMap(review -> review.type().report())
         .stream()
         .flatMap(report -> report.sections().stream())
@@ -174,11 +176,11 @@ final class StepForm {
 
   private StepDateField day() {
     return new StepDateField(
-        offer.act(), view.assessment().review(place.review()).orElseThrow(), stepStatus, formData);
+        offer.act(), view.assessment().review(target.review()).orElseThrow(), stepStatus, formData);
   }
 
-  private Question question(PathwayQuestion question, List<FieldError> wrong) {
-    return StepDocuments.question(view, place.review(), question, formData, wrong);
+  private Question question(PathwayQuestion question, List<FieldError> errors) {
+    return StepDocuments.question(view, target.review(), question, formData, errors);
   }
 
   private String legend() {
@@ -188,7 +190,7 @@ final class StepForm {
               ? "What did the agency reply?"
               : "Which of these applies?";
       case ENDORSE ->
-          view.isTheirs(place.review(), offer)
+          view.isTheirs(target.review(), offer)
               ? "What is your response?"
               : "What was their response?";
       case EXTEND -> "Which date?";
@@ -206,23 +208,23 @@ final class StepForm {
   /** Whether the option is chosen on a separate page first, because the questions depend on it. */
   private boolean choosesFirst() {
     return !offer.options().isEmpty()
-        && offer.asks().stream().anyMatch(a -> !a.onlyFor().isEmpty());
+        && offer.questions().stream().anyMatch(a -> !a.onlyFor().isEmpty());
   }
 
   private Optional<Offer.Choice> chosen() {
     return offer.options().stream().filter(o -> formData.is("option", o.id())).findFirst();
   }
 
-  private List<PathwayQuestion> asks() {
+  private List<PathwayQuestion> questions() {
     String option = formData.text("option");
-    return offer.asks().stream()
+    return offer.questions().stream()
         .filter(a -> !choosesFirst() || a.applies(option, view.assessment().facts()))
         .map(a -> a.in(view.assessment().facts()))
         .toList();
   }
 
-  private boolean needsOverrideReason(List<FieldError> wrong) {
-    return wrong.stream().anyMatch(FieldError::yields)
+  private boolean needsOverrideReason(List<FieldError> errors) {
+    return errors.stream().anyMatch(FieldError::overridable)
         || offer.refused().stream().anyMatch(ReasonView::isOverridableByAnyUser)
         || offer.options().stream()
             .flatMap(o -> o.refused().stream())
@@ -253,21 +255,21 @@ final class StepForm {
 
   /** Validates the input before the command goes to the engine. */
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (!visibleOptions().isEmpty() && chosen().isEmpty()) {
-      wrong.add(FieldError.input("option", "Choose one of the answers"));
+      errors.add(FieldError.input("option", "Choose one of the answers"));
     }
     if (!agencies().isEmpty() && formData.text("agency").isEmpty()) {
-      wrong.add(FieldError.input("agency", "Select the agency that sent this return"));
+      errors.add(FieldError.input("agency", "Select the agency that sent this return"));
     }
-    wrong.addAll(FormAnswers.allowingDepartures(asks(), formData).errors());
-    wrong.addAll(day().validate());
+    errors.addAll(FormAnswers.allowingDepartures(questions(), formData).errors());
+    errors.addAll(day().validate());
     if (ACTS_NEEDING_REASON.contains(offer.act()) && formData.text("reason").isEmpty()) {
-      wrong.add(FieldError.input("reason", missingReasonMessage()));
+      errors.add(FieldError.input("reason", missingReasonMessage()));
     }
-    wrong.addAll(CommandOptionFields.checkLength("reason", formData));
-    wrong.addAll(CommandOptionFields.validate(formData));
-    return wrong;
+    errors.addAll(CommandOptionFields.checkLength("reason", formData));
+    errors.addAll(CommandOptionFields.validate(formData));
+    return errors;
   }
 
   private String missingReasonMessage() {
@@ -281,7 +283,7 @@ final class StepForm {
   /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
-    boolean asked = offer.asks().stream().anyMatch(a -> a.field().id().equals(field));
+    boolean asked = offer.questions().stream().anyMatch(a -> a.field().id().equals(field));
     String control =
         OptionView.FIELDS.contains(field)
             ? "option"
@@ -301,10 +303,10 @@ final class StepForm {
   }
 
   CaseCommand command() {
-    String review = place.review();
-    String step = place.step();
+    String review = target.review();
+    String step = target.step();
     String option = formData.text("option");
-    Map<String, Value> answers = FormAnswers.of(asks(), formData).values();
+    Map<String, Value> answers = FormAnswers.of(questions(), formData).values();
     if (byMembers().applies() && !formData.is("basis", "report")) {
       boolean moreTime = offer.act() == Act.EXTEND;
       return byMembers()
@@ -334,7 +336,7 @@ final class StepForm {
   }
 
   private MemberAgreement byMembers() {
-    return new MemberAgreement(view, place, offer.act(), stepStatus);
+    return new MemberAgreement(view, target, offer.act(), stepStatus);
   }
 
   private int escalationLevel() {

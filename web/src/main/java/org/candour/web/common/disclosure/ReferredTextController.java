@@ -52,7 +52,7 @@ public class ReferredTextController extends AbstractController {
         return base
             + Urls.of("cases", text.record().get(), "history")
             + "#entry-"
-            + text.task().place();
+            + text.task().sequence();
       }
       return base
           + text.meeting()
@@ -83,7 +83,7 @@ public class ReferredTextController extends AbstractController {
     FormData form = new FormData(sent);
     return OutcomePage.of(
         referredTextService.confirm(
-            caller.who(),
+            caller.user(),
             new DisclosureCommand.ConfirmMatches(form.text("item"), form.text("reason")),
             CommandOptions.now()),
         id ->
@@ -99,7 +99,7 @@ public class ReferredTextController extends AbstractController {
 
   private Response show(int status, Caller caller, List<FieldError> errors, @Nullable String done) {
     List<ReferredText> texts =
-        referredTextService.list(caller.who()).orElseThrow(NotFoundException::new);
+        referredTextService.list(caller.user()).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "disclosure/list.vm",

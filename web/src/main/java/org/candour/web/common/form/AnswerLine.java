@@ -19,6 +19,6 @@ public record AnswerLine(String label, String answer) {
 
   /** Formats a value: a choice by its label, and a personal value by its content. */
   public static String format(Field field, Value value) {
-    return field.words(value);
+    return field.displayText(value);
   }
 }

@@ -37,14 +37,14 @@ public record CommandOptionFields(
 
   /** Builds the view model. */
   public static CommandOptionFields of(
-      FormData formData, boolean asksWhy, String seen, List<FieldError> wrong) {
+      FormData formData, boolean asksWhy, String seen, List<FieldError> errors) {
     return new CommandOptionFields(
         formData.is("basis", "report"),
         Question.Parts.of(HAPPENED, formData),
-        FieldError.messageFor(HAPPENED, wrong),
+        FieldError.messageFor(HAPPENED, errors),
         asksWhy || !formData.text(WHY).isEmpty(),
         formData.text(WHY),
-        FieldError.messageFor(WHY, wrong),
+        FieldError.messageFor(WHY, errors),
         seen,
         UUID.randomUUID().toString(),
         "");
@@ -106,9 +106,9 @@ public record CommandOptionFields(
 
   /** Validates the basis, the time of a reported act and the override reason. */
   public static List<FieldError> validate(FormData formData) {
-    List<FieldError> wrong = new ArrayList<>(checkLength(WHY, formData));
+    List<FieldError> errors = new ArrayList<>(checkLength(WHY, formData));
     if (!BASES.contains(formData.text("basis"))) {
-      wrong.add(
+      errors.add(
           FieldError.input(
               "basis", "Select whether you are doing this now or it has already happened"));
     }
@@ -116,12 +116,12 @@ public record CommandOptionFields(
       DateInput dated = DateInput.read(HAPPENED, formData);
       dated
           .errors()
-          .ifPresent(w -> wrong.add(FieldError.input(HAPPENED, "The date it happened " + w)));
+          .ifPresent(w -> errors.add(FieldError.input(HAPPENED, "The date it happened " + w)));
       if (dated.when().isEmpty() && dated.errors().isEmpty()) {
-        wrong.add(FieldError.input(HAPPENED, "Enter when it happened"));
+        errors.add(FieldError.input(HAPPENED, "Enter when it happened"));
       }
     }
-    return wrong;
+    return errors;
   }
 
   private static Optional<String> text(FormData formData, String name) {

@@ -33,7 +33,7 @@ public record ConcurrentEditNotice(
   /** Returns the step's latest entry, if any. */
   private static Optional<JournalEntry> last(CaseView view, ReviewStepKey step) {
     return view.history().stream()
-        .filter(entry -> ReviewStepKey.from(entry.what()).equals(Optional.of(step)))
+        .filter(entry -> ReviewStepKey.from(entry.event()).equals(Optional.of(step)))
         .reduce((earlier, later) -> later);
   }
 
@@ -43,7 +43,7 @@ public record ConcurrentEditNotice(
    */
   public static boolean isDoubleSubmit(CaseView view, ReviewStepKey step, FormData formData) {
     return last(view, step)
-        .filter(entry -> entry.metadata().by().person().equals(view.caller().who().person()))
+        .filter(entry -> entry.metadata().by().person().equals(view.caller().user().person()))
         .filter(
             entry ->
                 entry
@@ -73,11 +73,11 @@ public record ConcurrentEditNotice(
 
   private static ConcurrentEditNotice of(
       JournalEntry entry, CaseView view, String href, FormData formData) {
-    boolean own = entry.metadata().by().person().equals(view.caller().who().person());
+    boolean own = entry.metadata().by().person().equals(view.caller().user().person());
     String name = view.names().getOrDefault(entry.metadata().by().person().value(), "Another user");
     return new ConcurrentEditNotice(
         own ? "You" : name,
-        view.words().title(entry),
+        view.formatter().title(entry),
         LondonTime.format(entry.metadata().recorded()),
         href,
         unrecorded(entry, formData));
@@ -85,7 +85,9 @@ public record ConcurrentEditNotice(
 
   private static List<String> unrecorded(JournalEntry entry, FormData formData) {
     List<String> recorded =
-        entry.what().answers().values().stream().map(value -> normalise(value.words())).toList();
+        entry.event().answers().values().stream()
+            .map(value -> normalise(value.displayText()))
+            .toList();
     return formData.carried().stream()
         .map(FormData.HiddenField::value)
         .map(String::strip)

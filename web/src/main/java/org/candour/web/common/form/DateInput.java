@@ -115,7 +115,7 @@ public record DateInput(Optional<EventTime> when, Optional<String> errors) {
             Optional.empty());
   }
 
-  private static DateInput invalid(String says) {
-    return new DateInput(Optional.empty(), Optional.of(says));
+  private static DateInput invalid(String message) {
+    return new DateInput(Optional.empty(), Optional.of(message));
   }
 }

@@ -37,12 +37,12 @@ public record ErrorSummary(List<Group> groups) {
    *
    * @param control the form field name; empty if the error concerns no field
    */
-  public record Line(String control, String says, String remedy) {}
+  public record Line(String control, String message, String remedy) {}
 
   /** Groups the errors by rule, in order of first occurrence. */
-  public static ErrorSummary of(List<FieldError> wrong) {
+  public static ErrorSummary of(List<FieldError> errors) {
     Map<String, List<FieldError>> byRule = new LinkedHashMap<>();
-    for (FieldError fieldError : wrong) {
+    for (FieldError fieldError : errors) {
       String rule = fieldError.reason().rule();
       byRule
           .computeIfAbsent(rule.isEmpty() ? "#" + byRule.size() : rule, r -> new ArrayList<>())
@@ -51,20 +51,20 @@ public record ErrorSummary(List<Group> groups) {
     return new ErrorSummary(byRule.values().stream().map(ErrorSummary::group).toList());
   }
 
-  private static Group group(List<FieldError> wrong) {
-    ReasonView first = wrong.get(0).reason();
-    List<String> remedies = wrong.stream().map(w -> w.reason().remedy()).distinct().toList();
-    boolean shared = wrong.size() > 1 && remedies.size() == 1;
+  private static Group group(List<FieldError> errors) {
+    ReasonView first = errors.get(0).reason();
+    List<String> remedies = errors.stream().map(w -> w.reason().remedy()).distinct().toList();
+    boolean shared = errors.size() > 1 && remedies.size() == 1;
     return new Group(
         new ReasonView(
-            wrong.get(0).ruleSays(),
+            errors.get(0).ruleText(),
             shared ? remedies.get(0) : "",
             first.rule(),
             first.cites(),
             first.assumed(),
-            wrong.size() > 1 ? "" : first.states()),
-        wrong.stream()
-            .map(w -> new Line(w.control(), w.message(wrong), shared ? "" : w.reason().remedy()))
+            errors.size() > 1 ? "" : first.states()),
+        errors.stream()
+            .map(w -> new Line(w.control(), w.message(errors), shared ? "" : w.reason().remedy()))
             .toList());
   }
 
@@ -73,7 +73,7 @@ public record ErrorSummary(List<Group> groups) {
     return groups.stream()
         .flatMap(g -> g.lines().stream())
         .filter(l -> l.control().equals(control))
-        .map(Line::says)
+        .map(Line::message)
         .findFirst()
         .orElse("");
   }

@@ -9,13 +9,13 @@ import org.candour.web.common.ReasonView;
  * One line of an error summary.
  *
  * @param control the form field name; empty if the error concerns no field
- * @param yields whether the user can override it by giving a reason
- * @param ruleSays the text of its rule; empty if it is not based on a rule
+ * @param overridable whether the user can override it by giving a reason
+ * @param ruleText the text of its rule; empty if it is not based on a rule
  */
-public record FieldError(String control, ReasonView reason, boolean yields, String ruleSays) {
+public record FieldError(String control, ReasonView reason, boolean overridable, String ruleText) {
   /** Creates an error for invalid input. */
-  public static FieldError input(String control, String says) {
-    return new FieldError(control, new ReasonView(says, "", "", "", ""), false, "");
+  public static FieldError input(String control, String message) {
+    return new FieldError(control, new ReasonView(message, "", "", "", ""), false, "");
   }
 
   /** Creates an error on a control from an engine refusal reason. */
@@ -24,7 +24,7 @@ public record FieldError(String control, ReasonView reason, boolean yields, Stri
         control,
         ReasonView.of(reason),
         ReasonView.isOverridable(reason),
-        reason.rule().map(Rule::says).orElse(""));
+        reason.rule().map(Rule::text).orElse(""));
   }
 
   /** Returns a copy that the user can override by giving a reason. */
@@ -33,7 +33,7 @@ public record FieldError(String control, ReasonView reason, boolean yields, Stri
         control,
         reason.withRemedy("Change your answer, or give a reason for not following the procedure."),
         true,
-        ruleSays);
+        ruleText);
   }
 
   /** Returns the error message for a control, or empty if it has none. */
@@ -50,7 +50,7 @@ public record FieldError(String control, ReasonView reason, boolean yields, Stri
     String rule = reason.rule();
     boolean several =
         !rule.isEmpty() && all.stream().filter(w -> w.reason().rule().equals(rule)).count() > 1;
-    String rest = several ? reason.says().replace(ruleSays, "").strip() : "";
-    return rest.isEmpty() ? reason.says() : rest;
+    String rest = several ? reason.message().replace(ruleText, "").strip() : "";
+    return rest.isEmpty() ? reason.message() : rest;
   }
 }

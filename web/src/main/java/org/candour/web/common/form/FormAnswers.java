@@ -22,53 +22,55 @@ public record FormAnswers(Map<String, Value> values, List<FieldError> errors) {
   /** Parses the given fields, whose form names start with the given prefix. */
   public static FormAnswers read(String prefix, List<Field> fields, FormData formData) {
     Map<String, Value> values = new LinkedHashMap<>();
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     for (Field field : fields) {
       String name = prefix + field.id();
       ParsedField parsed = ParsedField.of(name, field, formData);
       parsed.value().ifPresent(v -> values.put(field.id(), v));
-      parsed.errors().ifPresent(w -> wrong.add(FieldError.input(name, w)));
-      parsed.value().flatMap(field::validate).ifPresent(put(wrong, name));
+      parsed.errors().ifPresent(w -> errors.add(FieldError.input(name, w)));
+      parsed.value().flatMap(field::validate).ifPresent(put(errors, name));
     }
-    return new FormAnswers(values, wrong);
+    return new FormAnswers(values, errors);
   }
 
   /** Parses the answers to the given questions and validates them against their rules. */
-  public static FormAnswers of(List<PathwayQuestion> asks, FormData formData) {
-    FormAnswers read = read(ANSWER, asks.stream().map(PathwayQuestion::field).toList(), formData);
-    List<FieldError> wrong = new ArrayList<>(read.errors());
-    for (PathwayQuestion question : asks) {
+  public static FormAnswers of(List<PathwayQuestion> questions, FormData formData) {
+    FormAnswers read =
+        read(ANSWER, questions.stream().map(PathwayQuestion::field).toList(), formData);
+    List<FieldError> errors = new ArrayList<>(read.errors());
+    for (PathwayQuestion question : questions) {
       String name = ANSWER + question.field().id();
-      if (FieldError.messageFor(name, wrong).isEmpty()) {
-        question.validate(read.values()).ifPresent(put(wrong, name));
+      if (FieldError.messageFor(name, errors).isEmpty()) {
+        question.validate(read.values()).ifPresent(put(errors, name));
       }
     }
-    return new FormAnswers(read.values(), wrong);
+    return new FormAnswers(read.values(), errors);
   }
 
   /**
    * As {@link #of}, for a form that can ask why the procedure was not followed. An answer that
    * breaks a rule is accepted with a reason, unless the rule always refuses.
    */
-  public static FormAnswers allowingDepartures(List<PathwayQuestion> asks, FormData formData) {
-    FormAnswers strict = of(asks, formData);
+  public static FormAnswers allowingDepartures(List<PathwayQuestion> questions, FormData formData) {
+    FormAnswers strict = of(questions, formData);
     Set<String> departures =
-        asks.stream()
+        questions.stream()
             .filter(question -> question.isDeparture(strict.values()))
             .map(question -> ANSWER + question.field().id())
             .collect(Collectors.toSet());
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     for (FieldError error : strict.errors()) {
       if (!departures.contains(error.control())) {
-        wrong.add(error);
+        errors.add(error);
       } else if (!CommandOptionFields.hasReason(formData)) {
-        wrong.add(error.askingForReason());
+        errors.add(error.askingForReason());
       }
     }
-    return new FormAnswers(strict.values(), wrong);
+    return new FormAnswers(strict.values(), errors);
   }
 
-  private static Consumer<org.candour.domain.rule.Reason> put(List<FieldError> wrong, String name) {
-    return reason -> wrong.add(FieldError.of(reason, name));
+  private static Consumer<org.candour.domain.rule.Reason> put(
+      List<FieldError> errors, String name) {
+    return reason -> errors.add(FieldError.of(reason, name));
   }
 }

@@ -76,13 +76,13 @@ public record FormMerge(
     String yours =
         parse(field)
             .value()
-            .map(otherValue -> " You entered “" + field.words(otherValue) + "”.")
+            .map(otherValue -> " You entered “" + field.displayText(otherValue) + "”.")
             .orElse("");
     return who.apply(field)
         + " changed “"
         + field.label()
         + "” to “"
-        + field.words(value)
+        + field.displayText(value)
         + "” while you had this open."
         + yours
         + " Change your answer if the saved one is right, or save again to keep yours";

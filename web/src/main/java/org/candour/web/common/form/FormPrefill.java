@@ -65,7 +65,7 @@ public final class FormPrefill {
     } else if (value instanceof Value.YesNo yesNo) {
       form.putSingle(name, yesNo.yes() ? "yes" : "no");
     } else if (!(value instanceof Value.Erased)) {
-      form.putSingle(name, value.words());
+      form.putSingle(name, value.displayText());
     }
   }
 

@@ -13,8 +13,8 @@ public enum FormStage {
   SEND;
 
   /** Returns the stage that a submission leads to. Any error leads back to the form. */
-  public static FormStage of(FormData formData, List<FieldError> wrong) {
-    if (formData.is("stage", "change") || !wrong.isEmpty()) {
+  public static FormStage of(FormData formData, List<FieldError> errors) {
+    if (formData.is("stage", "change") || !errors.isEmpty()) {
       return FORM;
     }
     return formData.is("stage", "send") ? SEND : CHECK;

@@ -7,12 +7,12 @@ public record LastEditor(CaseView view) {
   /** Returns that user's name, capitalised to start a sentence. */
   public String on(String fact) {
     return view.history().stream()
-        .filter(entry -> entry.what().answers().containsKey(fact))
+        .filter(entry -> entry.event().answers().containsKey(fact))
         .reduce((earlier, later) -> later)
         .map(entry -> entry.metadata().by().person())
         .map(
             person ->
-                person.equals(view.caller().who().person())
+                person.equals(view.caller().user().person())
                     ? "You"
                     : view.names().getOrDefault(person.value(), "Another user"))
         .orElse("Another user");

@@ -63,8 +63,8 @@ public final class OutcomePage {
         .withRemedy("Send it again only if you want to make another entry.");
   }
 
-  private static Reason stale(String says) {
+  private static Reason stale(String message) {
     return new Reason(
-        Reason.Kind.STALE, says, Optional.empty(), Optional.empty(), Optional.empty());
+        Reason.Kind.STALE, message, Optional.empty(), Optional.empty(), Optional.empty());
   }
 }

@@ -26,8 +26,8 @@ public record ParsedField(Optional<Value> value, Optional<String> errors) {
     return new ParsedField(Optional.empty(), Optional.empty());
   }
 
-  static ParsedField errors(String says) {
-    return new ParsedField(Optional.empty(), Optional.of(says));
+  static ParsedField errors(String message) {
+    return new ParsedField(Optional.empty(), Optional.of(message));
   }
 
   /** Parses the field that has the given name in the form. */

@@ -53,7 +53,7 @@ public record Question(
    * @param number the row number, from 1
    * @param shown whether it is visible at once; other rows are collapsed
    */
-  public record Entry(int number, String title, boolean shown, List<Question> asks) {}
+  public record Entry(int number, String title, boolean shown, List<Question> questions) {}
 
   /** Returns a copy with one visible row under each title, or this question if there are none. */
   public Question titled(List<String> titles) {
@@ -68,7 +68,7 @@ public record Question(
                             entry.number(),
                             entry.number() + ". " + titles.get(entry.number() - 1),
                             true,
-                            entry.asks()))
+                            entry.questions()))
                 .toList();
     return new Question(
         name,
@@ -120,14 +120,14 @@ public record Question(
    * Builds a question of a step or decision. If it is required and cannot be answered in words, it
    * offers "Not known", unless its rule accepts only certain answers.
    */
-  public static Question of(PathwayQuestion question, FormData formData, List<FieldError> wrong) {
+  public static Question of(PathwayQuestion question, FormData formData, List<FieldError> errors) {
     return of(
         FormAnswers.ANSWER + question.field().id(),
         question.field(),
         question.rule(),
         offersNotKnown(question),
         formData,
-        wrong);
+        errors);
   }
 
   /** Whether a question of a step or decision needs a "Not known" control. */
@@ -147,7 +147,7 @@ public record Question(
       Optional<Rule> rule,
       boolean unknowable,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     return new Question(
         name,
         field.label(),
@@ -155,7 +155,7 @@ public record Question(
         kind(field.kind()),
         rule.isPresent(),
         rule.map(r -> r.id().value()).orElse(""),
-        rule.map(r -> r.cites().words()).orElse(""),
+        rule.map(r -> r.cites().displayText()).orElse(""),
         unknowable && !radios(field.kind()),
         formData.is(name + "-unknown", "yes"),
         field.none().orElse(""),
@@ -164,7 +164,7 @@ public record Question(
         options(name, field, unknowable, formData),
         formData.text(name),
         Parts.of(name, formData),
-        FieldError.messageFor(name, wrong));
+        FieldError.messageFor(name, errors));
   }
 
   /** Returns a copy that requires an answer. */

@@ -26,9 +26,9 @@ final class RepeatingGroupRows {
    */
   static int slotCount(String group, Field field, FormData formData, int spare) {
     return field.kind() != FieldKind.CHRONOLOGY
-        ? field.most()
+        ? field.maxRows()
         : Math.min(
-            field.most(),
+            field.maxRows(),
             spare
                 + formData.after(group + "-").stream()
                     .map(name -> name.split("-", 2)[0])
@@ -78,9 +78,9 @@ final class RepeatingGroupRows {
   private static Question.Entry entry(String group, int number, Field field, FormData formData) {
     String name = prefix(group, number);
     boolean filled = !formData.after(name).isEmpty() && filled(name, field, formData);
-    List<Question> asks =
+    List<Question> questions =
         field.parts().stream().map(part -> question(name, part, formData)).toList();
-    return new Question.Entry(number, "Entry " + number, filled || number <= SHOWN, asks);
+    return new Question.Entry(number, "Entry " + number, filled || number <= SHOWN, questions);
   }
 
   private static boolean filled(String name, Field field, FormData formData) {

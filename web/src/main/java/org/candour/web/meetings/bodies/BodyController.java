@@ -34,7 +34,7 @@ public class BodyController extends AbstractController {
     Caller caller = caller();
     BodyView view =
         dutyService
-            .of(caller.who(), body)
+            .of(caller.user(), body)
             .filter(bodyView -> !bodyView.body().isEmpty())
             .orElseThrow(NotFoundException::new);
     return pages.show(
@@ -42,9 +42,9 @@ public class BodyController extends AbstractController {
         BodyPage.layout(caller, BodyPage.name(view)).withBanner(FlashMessage.textFor(done)),
         BodyPage.of(view, caller, clock.instant())
             .forUser(
-                meetingService.attendance(caller.who(), body),
-                meetingService.bookableBodies(caller.who()).contains(body))
+                meetingService.attendance(caller.user(), body),
+                meetingService.bookableBodies(caller.user()).contains(body))
             .withBusiness(
-                businessService.upcoming(caller.who(), body).orElseThrow(NotFoundException::new)));
+                businessService.upcoming(caller.user(), body).orElseThrow(NotFoundException::new)));
   }
 }

@@ -50,7 +50,7 @@ public record BodyPage(
   public record Item(String name, String when, ReasonView rule) {}
 
   static BodyPage of(BodyView view, Caller caller, Instant now) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     return new BodyPage(
         name(view),
         org.candour.domain.time.LondonTime.format(view.day()),
@@ -87,7 +87,7 @@ public record BodyPage(
                                     meeting ->
                                         Urls.of(
                                             "p",
-                                            caller.who().partnership().value(),
+                                            caller.user().partnership().value(),
                                             "meetings",
                                             body,
                                             meeting,
@@ -95,7 +95,7 @@ public record BodyPage(
                                             line.item()))
                                 .orElse("")),
                         line.startsAt()
-                            .map(EventTime::words)
+                            .map(EventTime::displayText)
                             .orElse("Waiting for a meeting to be booked")))
             .toList();
     return new BodyPage(
@@ -133,18 +133,18 @@ public record BodyPage(
                             .sorted()
                             .map((Month m) -> m.getDisplayName(TextStyle.FULL, Locale.UK))
                             .toList());
-    return new Item(item.words(), when, ReasonView.of(item.rule()));
+    return new Item(item.displayText(), when, ReasonView.of(item.rule()));
   }
 
   /** Returns the layout of a page below the meeting list. */
   static Page layout(Caller caller, String title) {
     return Page.of(caller, MenuSection.MEETINGS, title)
         .withBreadcrumbs(
-            Link.to("Meetings", Urls.of("p", caller.who().partnership().value(), "meetings")));
+            Link.to("Meetings", Urls.of("p", caller.user().partnership().value(), "meetings")));
   }
 
   /** Returns the URL of a body. */
   public static String url(Caller caller, String body) {
-    return Urls.of("p", caller.who().partnership().value(), "bodies", body);
+    return Urls.of("p", caller.user().partnership().value(), "bodies", body);
   }
 }

@@ -15,18 +15,19 @@ import org.candour.web.common.form.FormData;
 /** The form that records a standing duty as done. */
 record DutyForm(RecurringDuty duty, String body, String action, String back, FormData formData) {
 
-  DutyDonePage page(List<FieldError> wrong) {
+  DutyDonePage page(List<FieldError> errors) {
     return new DutyDonePage(
         body,
         duty.name(),
-        duty.owner().said(),
+        duty.owner().displayText(),
         ReasonView.of(duty.rule()),
         action,
         back,
         formData.text(DutyDone.NOTE),
-        FieldError.messageFor(DutyDone.NOTE, wrong),
-        CommandOptionFields.of(formData, wrong.stream().anyMatch(FieldError::yields), "", wrong),
-        ErrorSummary.of(wrong));
+        FieldError.messageFor(DutyDone.NOTE, errors),
+        CommandOptionFields.of(
+            formData, errors.stream().anyMatch(FieldError::overridable), "", errors),
+        ErrorSummary.of(errors));
   }
 
   DutyCommand.DoDuty command() {

@@ -38,7 +38,7 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
   String duty = "";
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @Override
   protected Caller open() {
@@ -62,7 +62,7 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
 
   @Override
   protected Outcome<?> erase(Caller caller, ErasureCommand.Erase command, CommandOptions options) {
-    return dutyService.erase(caller.who(), duty, command, options);
+    return dutyService.erase(caller.user(), duty, command, options);
   }
 
   @Override
@@ -71,8 +71,8 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
     RecurringDuty recurringDuty = view.duty(duty).orElseThrow(NotFoundException::new);
     JournalEntry entry =
         Stream.concat(view.done().stream(), view.notCounted().stream())
-            .filter(e -> e.place() == place)
-            .filter(e -> e.what() instanceof DutyDone done && done.duty().equals(duty))
+            .filter(e -> e.sequence() == sequence)
+            .filter(e -> e.event() instanceof DutyDone done && done.duty().equals(duty))
             .filter(e -> EntryErasurePolicy.canErase(caller, e))
             .findFirst()
             .orElseThrow(NotFoundException::new);
@@ -84,26 +84,26 @@ public class DutyNoteErasureController extends AbstractErasureController<Caller>
       BodyView view, RecurringDuty duty, JournalEntry entry, Caller caller) {
     return new Subject(
         BodyPage.name(view),
-        entry.place(),
+        entry.sequence(),
         duty.name(),
-        "Completed on " + entry.metadata().happened().words(),
+        "Completed on " + entry.metadata().happened().displayText(),
         "The date and the name of the person who completed the task are kept.",
         "To fix a mistake, withdraw the entry and record it again instead.",
-        DutyPanel.url(caller, duty.id()) + Urls.of(Long.toString(entry.place()), "erase"),
+        DutyPanel.url(caller, duty.id()) + Urls.of(Long.toString(entry.sequence()), "erase"),
         StandingDutyController.returnUrl(caller, view),
         "");
   }
 
   private static List<Answer> answers(JournalEntry entry) {
-    return entry.what().answers().entrySet().stream()
+    return entry.event().answers().entrySet().stream()
         .filter(a -> EntryErasurePolicy.isErasable(a.getValue()))
         .map(
             a ->
                 new Answer(
-                    entry.place(),
+                    entry.sequence(),
                     a.getKey(),
                     a.getKey().equals(DutyDone.NOTE) ? "Outcome" : "Reason",
-                    a.getValue().open().words()))
+                    a.getValue().open().displayText()))
         .toList();
   }
 }

@@ -46,15 +46,16 @@ public record DutyPanel(
    * @param href the URL for withdrawing it; empty if the user may not
    * @param erase the URL for erasing the note; empty if there is none or the user may not
    */
-  public record Line(long place, String when, String by, String note, String href, String erase) {}
+  public record Line(
+      long sequence, String when, String by, String note, String href, String erase) {}
 
   static DutyPanel of(RecurringDuty duty, BodyView view, Caller caller, Instant now) {
     String here = url(caller, duty.id());
     return new DutyPanel(
         duty.id(),
         duty.name(),
-        Sentence.capitalise(duty.owner().said()),
-        String.join("; ", duty.frequencies().stream().map(Frequency::words).toList()),
+        Sentence.capitalise(duty.owner().displayText()),
+        String.join("; ", duty.frequencies().stream().map(Frequency::displayText).toList()),
         duty.tells().isEmpty() ? "" : Sentence.and(duty.tells()),
         ReasonView.of(duty.rule()),
         OccurrenceView.notMissed(view.obligations(duty.id()), now),
@@ -73,7 +74,8 @@ public record DutyPanel(
                     duty.opens()
                         .map(
                             type ->
-                                Urls.of("p", caller.who().partnership().value(), "business", type)))
+                                Urls.of(
+                                    "p", caller.user().partnership().value(), "business", type)))
             .orElse(""));
   }
 
@@ -87,7 +89,7 @@ public record DutyPanel(
             rules ->
                 Urls.of(
                     "p",
-                    caller.who().partnership().value(),
+                    caller.user().partnership().value(),
                     "scrutiny",
                     rules.diary() ? "diary" : "audits"));
   }
@@ -95,30 +97,32 @@ public record DutyPanel(
   private static List<Line> lines(
       Stream<JournalEntry> entries, RecurringDuty duty, BodyView view, Caller caller) {
     return entries
-        .filter(e -> e.what() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
+        .filter(e -> e.event() instanceof DutyDone dutyDone && dutyDone.duty().equals(duty.id()))
         .map(e -> line(e, view, caller, url(caller, duty.id())))
         .toList();
   }
 
   /** Returns the URL for recording a duty as done. */
   static String url(Caller caller, String duty) {
-    return Urls.of("p", caller.who().partnership().value(), "duties", duty);
+    return Urls.of("p", caller.user().partnership().value(), "duties", duty);
   }
 
   private static Line line(JournalEntry entry, BodyView view, Caller caller, String here) {
     String person = entry.metadata().by().person().value();
-    boolean own = entry.metadata().by().person().equals(caller.who().person());
+    boolean own = entry.metadata().by().person().equals(caller.user().person());
     return new Line(
-        entry.place(),
-        entry.metadata().happened().words(),
+        entry.sequence(),
+        entry.metadata().happened().displayText(),
         view.names().getOrDefault(person, person),
-        Optional.ofNullable(entry.what().answers().get(DutyDone.NOTE))
+        Optional.ofNullable(entry.event().answers().get(DutyDone.NOTE))
             .map(Value::open)
-            .map(Value::words)
+            .map(Value::displayText)
             .orElse(""),
-        own || caller.inBusinessUnit() ? here + Urls.of(Long.toString(entry.place()), "back") : "",
+        own || caller.inBusinessUnit()
+            ? here + Urls.of(Long.toString(entry.sequence()), "back")
+            : "",
         EntryErasurePolicy.canErase(caller, entry)
-            ? here + Urls.of(Long.toString(entry.place()), "erase")
+            ? here + Urls.of(Long.toString(entry.sequence()), "erase")
             : "");
   }
 }

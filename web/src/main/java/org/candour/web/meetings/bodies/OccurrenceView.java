@@ -9,12 +9,12 @@ import org.candour.web.common.Badge;
 import org.candour.web.common.ReasonView;
 
 /** One occurrence of a recurring obligation, with its status. */
-public record OccurrenceView(Badge badge, String says, ReasonView rule) {
+public record OccurrenceView(Badge badge, String message, ReasonView rule) {
 
   static OccurrenceView of(RecurringObligation recurring, Instant now) {
     ExpectedOccurrence expected = recurring.expected();
     return new OccurrenceView(
-        badge(expected, now), expected.says(), ReasonView.of(recurring.rule()));
+        badge(expected, now), expected.message(), ReasonView.of(recurring.rule()));
   }
 
   private static Badge badge(ExpectedOccurrence expected, Instant now) {

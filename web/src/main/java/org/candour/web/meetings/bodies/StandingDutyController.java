@@ -49,7 +49,7 @@ public class StandingDutyController extends AbstractController {
     return pages.show(
         "meetings/bodies/duties.vm",
         BodyPage.layout(caller, "Recurring tasks").withBanner(FlashMessage.textFor(done)),
-        DutiesPage.of(dutyService.all(caller.who()), caller, clock.instant()));
+        DutiesPage.of(dutyService.all(caller.user()), caller, clock.instant()));
   }
 
   @GET
@@ -67,35 +67,35 @@ public class StandingDutyController extends AbstractController {
     Caller caller = caller();
     FormData formData = new FormData(sent);
     DutyForm form = form(caller, duty, formData);
-    List<FieldError> wrong = CommandOptionFields.validate(formData);
-    return wrong.isEmpty()
+    List<FieldError> errors = CommandOptionFields.validate(formData);
+    return errors.isEmpty()
         ? OutcomePage.of(
             dutyService.recordDone(
-                caller.who(), form.command(), CommandOptionFields.options(formData)),
+                caller.user(), form.command(), CommandOptionFields.options(formData)),
             view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.RECORDED),
             (status, reasons) ->
                 show(status, caller, form, reasons.stream().map(form::toFieldError).toList()))
-        : show(422, caller, form, wrong);
+        : show(422, caller, form, errors);
   }
 
   @GET
   @Path("{duty}/{place: \\d{1,9}}/back")
   public Response confirmWithdrawal(
-      @PathParam("duty") String duty, @PathParam("place") long place) {
-    return confirmWithdrawal(200, caller(), duty, place, List.of());
+      @PathParam("duty") String duty, @PathParam("place") long sequence) {
+    return confirmWithdrawal(200, caller(), duty, sequence, List.of());
   }
 
   @POST
   @Path("{duty}/{place: \\d{1,9}}/back")
   public Response takeBack(
       @PathParam("duty") String duty,
-      @PathParam("place") long place,
+      @PathParam("place") long sequence,
       MultivaluedMap<String, String> sent) {
     Caller caller = caller();
     return OutcomePage.of(
         dutyService.withdraw(
-            caller.who(),
-            new DutyCommand.TakeBackDuty(duty, place),
+            caller.user(),
+            new DutyCommand.TakeBackDuty(duty, sequence),
             CommandOptionFields.options(new FormData(sent))),
         view -> PageResponses.redirectTo(returnUrl(caller, view), FlashMessage.TAKEN_BACK),
         (status, reasons) ->
@@ -103,16 +103,16 @@ public class StandingDutyController extends AbstractController {
                 status,
                 caller,
                 duty,
-                place,
+                sequence,
                 reasons.stream().map(r -> FieldError.of(r, "")).toList()));
   }
 
-  private Response show(int status, Caller caller, DutyForm form, List<FieldError> wrong) {
+  private Response show(int status, Caller caller, DutyForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "meetings/bodies/done.vm",
-        subpage(caller, "Complete a recurring task").failing(!wrong.isEmpty()),
-        form.page(wrong));
+        subpage(caller, "Complete a recurring task").failing(!errors.isEmpty()),
+        form.page(errors));
   }
 
   private DutyForm form(Caller caller, String duty, FormData formData) {
@@ -126,12 +126,12 @@ public class StandingDutyController extends AbstractController {
   }
 
   private Response confirmWithdrawal(
-      int status, Caller caller, String duty, long place, List<FieldError> wrong) {
+      int status, Caller caller, String duty, long sequence, List<FieldError> errors) {
     BodyView view = view(caller, duty);
     DutyPanel panel =
         DutyPanel.of(
             view.duty(duty).orElseThrow(NotFoundException::new), view, caller, clock.instant());
-    String action = DutyPanel.url(caller, duty) + Urls.of(Long.toString(place), "back");
+    String action = DutyPanel.url(caller, duty) + Urls.of(Long.toString(sequence), "back");
     DutyPanel.Line line =
         panel.done().stream()
             .filter(l -> l.href().equals(action))
@@ -140,7 +140,7 @@ public class StandingDutyController extends AbstractController {
     return pages.show(
         status,
         "meetings/bodies/back.vm",
-        subpage(caller, "Withdraw an entry").failing(!wrong.isEmpty()),
+        subpage(caller, "Withdraw an entry").failing(!errors.isEmpty()),
         new DutyWithdrawalPage(
             BodyPage.name(view),
             panel.name(),
@@ -148,7 +148,7 @@ public class StandingDutyController extends AbstractController {
             action,
             returnUrl(caller, view),
             UUID.randomUUID().toString(),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 
   private BodyView view(Caller caller, String duty) {
@@ -161,7 +161,7 @@ public class StandingDutyController extends AbstractController {
       throw new NotFoundException();
     }
     return dutyService
-        .of(caller.who(), recurringDuty.body().orElse(""))
+        .of(caller.user(), recurringDuty.body().orElse(""))
         .orElseThrow(NotFoundException::new);
   }
 
@@ -174,13 +174,13 @@ public class StandingDutyController extends AbstractController {
   }
 
   private static String list(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "duties");
+    return Urls.of("p", caller.user().partnership().value(), "duties");
   }
 
   static Page subpage(Caller caller, String title) {
     return BodyPage.layout(caller, title)
         .withBreadcrumbs(
-            Link.to("Meetings", Urls.of("p", caller.who().partnership().value(), "meetings")),
+            Link.to("Meetings", Urls.of("p", caller.user().partnership().value(), "meetings")),
             Link.to("Recurring tasks", list(caller)));
   }
 }

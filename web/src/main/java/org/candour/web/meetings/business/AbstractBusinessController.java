@@ -53,7 +53,7 @@ public abstract class AbstractBusinessController extends AbstractController {
       FlashMessage message,
       BiFunction<Integer, List<Reason>, Response> again) {
     return OutcomePage.of(
-        businessService.execute(view.caller().who(), body, meeting, command, options),
+        businessService.execute(view.caller().user(), body, meeting, command, options),
         after -> PageResponses.redirectTo(url, message),
         again);
   }
@@ -82,7 +82,7 @@ public abstract class AbstractBusinessController extends AbstractController {
         : sent;
   }
 
-  static long place(FormData form) {
+  static long sequence(FormData form) {
     if (!form.text("place").matches("\\d{1,9}")) {
       throw new BadRequestException();
     }
@@ -104,6 +104,6 @@ public abstract class AbstractBusinessController extends AbstractController {
   }
 
   static String caption(BusinessView view) {
-    return view.meeting().bodyName() + ", " + view.meeting().startsAt().words();
+    return view.meeting().bodyName() + ", " + view.meeting().startsAt().displayText();
   }
 }

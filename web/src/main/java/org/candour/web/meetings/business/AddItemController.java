@@ -35,8 +35,8 @@ public class AddItemController extends AbstractBusinessController {
   public Response add(MultivaluedMap<String, String> sent) {
     BusinessView view = open();
     FormData form = new FormData(sent);
-    List<FieldError> wrong = ItemFormPage.validate(view, form);
-    return wrong.isEmpty()
+    List<FieldError> errors = ItemFormPage.validate(view, form);
+    return errors.isEmpty()
         ? execute(
             view,
             ItemFormPage.add(form),
@@ -44,17 +44,17 @@ public class AddItemController extends AbstractBusinessController {
             meetingUrl(view),
             FlashMessage.ITEM_ADDED,
             (status, reasons) -> show(status, view, form, ItemFormPage.atFields(reasons)))
-        : show(422, view, form, wrong);
+        : show(422, view, form, errors);
   }
 
-  private Response show(int status, BusinessView view, FormData form, List<FieldError> wrong) {
+  private Response show(int status, BusinessView view, FormData form, List<FieldError> errors) {
     if (!view.contributes()) {
       throw new NotFoundException();
     }
     return pages.show(
         status,
         "meetings/business/form.vm",
-        layout(view, "Add an item").failing(!wrong.isEmpty()),
+        layout(view, "Add an item").failing(!errors.isEmpty()),
         new ItemFormPage(
             caption(view),
             "Add an item",
@@ -64,6 +64,6 @@ public class AddItemController extends AbstractBusinessController {
             true,
             form,
             UUID.randomUUID().toString(),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 }

@@ -31,7 +31,7 @@ public record ItemActionPage(
       BusinessView.Item item,
       List<BusinessService.ActionOwner> owners,
       FormData form,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     return new ItemActionPage(
         item.title(),
         AbstractBusinessController.itemUrl(view, item),
@@ -39,7 +39,7 @@ public record ItemActionPage(
         Question.Parts.of("by", form),
         form,
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static Pick pick(BusinessService.ActionOwner owner, FormData form) {
@@ -51,21 +51,21 @@ public record ItemActionPage(
   }
 
   static List<FieldError> validate(FormData form) {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (form.text("what").isEmpty()) {
-      wrong.add(FieldError.input("what", "Enter what needs to be done"));
+      errors.add(FieldError.input("what", "Enter what needs to be done"));
     }
     if (form.text("owner").isEmpty()) {
-      wrong.add(FieldError.input("owner", "Select an owner"));
+      errors.add(FieldError.input("owner", "Select an owner"));
     }
     DateInput by = DateInput.read("by", form);
     if (by.when().isEmpty()) {
-      wrong.add(
+      errors.add(
           FieldError.input(
               "by",
               by.errors().map(error -> "The due date " + error).orElse("Enter the due date")));
     }
-    return wrong;
+    return errors;
   }
 
   static BusinessCommand command(String item, FormData form) {

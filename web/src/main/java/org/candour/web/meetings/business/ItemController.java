@@ -74,7 +74,7 @@ public class ItemController extends AbstractBusinessController {
     if (form.is("do", "withdraw")) {
       return execute(
           view,
-          new BusinessCommand.WithdrawBusinessEntry(place(form)),
+          new BusinessCommand.WithdrawBusinessEntry(sequence(form)),
           CommandOptions.now(),
           url,
           FlashMessage.TAKEN_BACK,
@@ -121,19 +121,20 @@ public class ItemController extends AbstractBusinessController {
   }
 
   private Response showErrors(
-      int status, BusinessView view, FormData form, List<FieldError> wrong) {
+      int status, BusinessView view, FormData form, List<FieldError> errors) {
     return pages.show(
         status,
         "meetings/business/item.vm",
         layout(view, "Agenda item").failing(true),
-        page(view, form, wrong));
+        page(view, form, errors));
   }
 
-  private ItemPage page(BusinessView view, FormData form, List<FieldError> wrong) {
+  private ItemPage page(BusinessView view, FormData form, List<FieldError> errors) {
     List<FileView> papers =
         attachments
             .list(
-                view.caller().who(), new AttachmentTarget.AtMeeting(body, meeting, Optional.of(id)))
+                view.caller().user(),
+                new AttachmentTarget.AtMeeting(body, meeting, Optional.of(id)))
             .map(FilesView::files)
             .orElse(List.of());
     return ItemPage.of(
@@ -148,7 +149,7 @@ public class ItemController extends AbstractBusinessController {
             .stream()
             .toList(),
         form,
-        wrong);
+        errors);
   }
 
   private ItemPage.Monitored monitored(BusinessView view, AgendaItem.Shows shows) {
@@ -156,7 +157,7 @@ public class ItemController extends AbstractBusinessController {
         shows == AgendaItem.Shows.OVERDUE_ACTIONS ? ProgressFilter.OVERDUE : ProgressFilter.OPEN;
     return new ItemPage.Monitored(
         which.label() + " actions",
-        actionService.listAll(view.caller().who(), new ActionSearchCriteria("", "", which, "")));
+        actionService.listAll(view.caller().user(), new ActionSearchCriteria("", "", which, "")));
   }
 
   @GET
@@ -182,7 +183,7 @@ public class ItemController extends AbstractBusinessController {
   }
 
   private Response showChange(
-      int status, BusinessView view, FormData form, List<FieldError> wrong) {
+      int status, BusinessView view, FormData form, List<FieldError> errors) {
     BusinessView.Item item = item(view);
     if (!view.mayChange(item)) {
       throw new NotFoundException();
@@ -190,7 +191,7 @@ public class ItemController extends AbstractBusinessController {
     return pages.show(
         status,
         "meetings/business/form.vm",
-        layout(view, "Change the item").failing(!wrong.isEmpty()),
+        layout(view, "Change the item").failing(!errors.isEmpty()),
         new ItemFormPage(
             caption(view),
             "Change the item",
@@ -200,7 +201,7 @@ public class ItemController extends AbstractBusinessController {
             false,
             form,
             UUID.randomUUID().toString(),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 
   @GET
@@ -218,10 +219,10 @@ public class ItemController extends AbstractBusinessController {
     BusinessView view = open();
     FormData form = new FormData(sent);
     MotionForm motion = new MotionForm(view, item(view), form);
-    List<FieldError> wrong = motion.validate();
-    FormStage stage = FormStage.of(form, wrong);
+    List<FieldError> errors = motion.validate();
+    FormStage stage = FormStage.of(form, errors);
     if (stage != FormStage.SEND) {
-      return showMotion(wrong.isEmpty() ? 200 : 422, view, form, stage == FormStage.CHECK, wrong);
+      return showMotion(errors.isEmpty() ? 200 : 422, view, form, stage == FormStage.CHECK, errors);
     }
     if (!CommandOptionFields.hasVersionTag(form)) {
       return showMotion(428, view, form, false, List.of(CommandOptionFields.missingVersionError()));
@@ -238,15 +239,15 @@ public class ItemController extends AbstractBusinessController {
   }
 
   private Response showMotion(
-      int status, BusinessView view, FormData form, boolean check, List<FieldError> wrong) {
+      int status, BusinessView view, FormData form, boolean check, List<FieldError> errors) {
     if (!view.records()) {
       throw new NotFoundException();
     }
     return pages.show(
         status,
         check ? "meetings/business/check.vm" : "meetings/business/motion.vm",
-        layout(view, "Record a motion").failing(!wrong.isEmpty()),
-        new MotionForm(view, item(view), form).page(wrong));
+        layout(view, "Record a motion").failing(!errors.isEmpty()),
+        new MotionForm(view, item(view), form).page(errors));
   }
 
   @GET
@@ -261,8 +262,8 @@ public class ItemController extends AbstractBusinessController {
   public Response action(MultivaluedMap<String, String> sent) {
     BusinessView view = open();
     FormData form = new FormData(sent);
-    List<FieldError> wrong = ItemActionPage.validate(form);
-    return wrong.isEmpty()
+    List<FieldError> errors = ItemActionPage.validate(form);
+    return errors.isEmpty()
         ? execute(
             view,
             ItemActionPage.command(id, form),
@@ -270,20 +271,20 @@ public class ItemController extends AbstractBusinessController {
             itemUrl(view, item(view)),
             FlashMessage.ACTION_ADDED,
             (status, reasons) -> showAction(status, view, form, errors(reasons, "by")))
-        : showAction(422, view, form, wrong);
+        : showAction(422, view, form, errors);
   }
 
   private Response showAction(
-      int status, BusinessView view, FormData form, List<FieldError> wrong) {
+      int status, BusinessView view, FormData form, List<FieldError> errors) {
     if (!view.clerks()) {
       throw new NotFoundException();
     }
     return pages.show(
         status,
         "meetings/business/action.vm",
-        layout(view, "Add an action").failing(!wrong.isEmpty()),
+        layout(view, "Add an action").failing(!errors.isEmpty()),
         ItemActionPage.of(
-            view, item(view), businessService.actionOwners(view.caller().who()), form, wrong));
+            view, item(view), businessService.actionOwners(view.caller().user()), form, errors));
   }
 
   private BusinessView.Item item(BusinessView view) {

@@ -53,7 +53,7 @@ public record ItemPage(
     ErrorSummary errors) {
 
   /** A paper. The link is empty if it cannot be opened. */
-  public record Paper(long place, String name, String size, String href) {}
+  public record Paper(long sequence, String name, String size, String href) {}
 
   /** The actions from reviews that a standing item takes, as far as the user may read them. */
   public record Monitored(String heading, List<ActionView> actions) {
@@ -79,7 +79,7 @@ public record ItemPage(
       List<FileView> papers,
       List<Monitored> monitored,
       FormData form,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     Caller caller = view.caller();
     String address = AbstractBusinessController.itemUrl(view, item);
     return new ItemPage(
@@ -102,7 +102,7 @@ public record ItemPage(
             .map(
                 paper ->
                     new Paper(
-                        paper.place(),
+                        paper.sequence(),
                         paper.name(),
                         paper.size(),
                         paper.state() == FileView.State.OPENS
@@ -136,7 +136,7 @@ public record ItemPage(
         mayDeclare(view, item),
         form,
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static List<Pick> outcomes(BusinessView view, BusinessView.Item item, FormData form) {
@@ -170,7 +170,7 @@ public record ItemPage(
             .map(Attendee::person)
             .filter(person -> view.records());
     Stream<PersonId> self =
-        Stream.of(view.caller().who().person())
+        Stream.of(view.caller().user().person())
             .filter(person -> view.contributes() && !view.clerks());
     return Stream.concat(self, present)
         .distinct()

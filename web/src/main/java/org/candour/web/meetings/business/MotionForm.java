@@ -27,7 +27,7 @@ record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {
 
   private static final String CASTING = "casting-vote";
 
-  MotionPage page(List<FieldError> wrong) {
+  MotionPage page(List<FieldError> errors) {
     BusinessSitting sitting = item.sitting();
     List<MotionPage.Voter> voters = new ArrayList<>();
     sitting
@@ -42,7 +42,7 @@ record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {
         item.title(),
         AbstractBusinessController.itemUrl(view, item),
         view.kind(item),
-        sitting.rules().voting().words(),
+        sitting.rules().voting().displayText(),
         ReasonView.of(sitting.obstacles()),
         view.isOver(),
         voters,
@@ -52,12 +52,12 @@ record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {
                 new Pick("yes", "Carried", form.is("carried", "yes")),
                 new Pick("no", "Lost", form.is("carried", "no"))),
         carried ? "Carried" : "Lost",
-        verdict.says(),
+        verdict.message(),
         BusinessPassages.votes(verdict.cast(), vote -> view.name(vote.person())),
         form,
         CommandOptionFields.of(
-            form, wrong.stream().anyMatch(FieldError::yields), view.tag(), wrong),
-        ErrorSummary.of(wrong));
+            form, errors.stream().anyMatch(FieldError::overridable), view.tag(), errors),
+        ErrorSummary.of(errors));
   }
 
   private MotionPage.Voter voter(String field, PersonId person, String seat) {
@@ -65,9 +65,9 @@ record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {
   }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (form.text("wording").isEmpty()) {
-      wrong.add(FieldError.input("wording", "Enter the wording of the motion"));
+      errors.add(FieldError.input("wording", "Enter the wording of the motion"));
     }
     List<String> missing =
         item.sitting().voters().stream()
@@ -75,16 +75,16 @@ record MotionForm(BusinessView view, BusinessView.Item item, FormData form) {
             .map(voter -> view.name(voter.person()))
             .toList();
     if (item.sitting().hasVotingRule() && !missing.isEmpty()) {
-      wrong.add(FieldError.input("votes", "Select how " + Sentence.and(missing) + " voted"));
+      errors.add(FieldError.input("votes", "Select how " + Sentence.and(missing) + " voted"));
     }
     if (!item.sitting().hasVotingRule() && declared().isEmpty()) {
-      wrong.add(FieldError.input("carried", "Select whether the motion was carried or lost"));
+      errors.add(FieldError.input("carried", "Select whether the motion was carried or lost"));
     }
     item.sitting()
         .count(votes())
         .refused()
-        .forEach(reason -> wrong.add(FieldError.of(reason, "votes")));
-    return wrong;
+        .forEach(reason -> errors.add(FieldError.of(reason, "votes")));
+    return errors;
   }
 
   BusinessCommand command() {

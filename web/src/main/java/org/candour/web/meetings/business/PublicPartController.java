@@ -80,7 +80,7 @@ public class PublicPartController extends AbstractBusinessController {
           default -> FlashMessage.RECORDED;
         };
     return OutcomePage.of(
-        publications.ofMeeting(view.caller().who(), body, meeting).execute(command(form), options),
+        publications.ofMeeting(view.caller().user(), body, meeting).execute(command(form), options),
         after -> PageResponses.redirectTo(meetingUrl(view) + "/public", message),
         (status, reasons) ->
             showErrors(
@@ -103,8 +103,8 @@ public class PublicPartController extends AbstractBusinessController {
       case "stream" -> new BusinessCommand.SetStream(form.text("link"));
       case "question" ->
           new BusinessCommand.RecordQuestion(form.text("asker"), form.text("question"));
-      case "respond" -> new BusinessCommand.AnswerQuestion(place(form), form.text("response"));
-      case "withdraw" -> new BusinessCommand.WithdrawBusinessEntry(place(form));
+      case "respond" -> new BusinessCommand.AnswerQuestion(sequence(form), form.text("response"));
+      case "withdraw" -> new BusinessCommand.WithdrawBusinessEntry(sequence(form));
       case "submit" ->
           new BusinessCommand.SubmitMeeting(
               form.person("checker"), form.text("reason"), form.is("looked", "yes"));
@@ -115,12 +115,12 @@ public class PublicPartController extends AbstractBusinessController {
   }
 
   private Response showErrors(
-      int status, BusinessView view, FormData form, List<FieldError> wrong) {
+      int status, BusinessView view, FormData form, List<FieldError> errors) {
     return pages.show(
         status,
         TEMPLATE,
         layout(view, TITLE).failing(true),
-        PublicPartPage.of(view, preview(view), publication(view), form, wrong));
+        PublicPartPage.of(view, preview(view), publication(view), form, errors));
   }
 
   private BusinessView openPublic() {
@@ -131,11 +131,11 @@ public class PublicPartController extends AbstractBusinessController {
 
   private BusinessService.Preview preview(BusinessView view) {
     return businessService
-        .preview(view.caller().who(), body, meeting)
+        .preview(view.caller().user(), body, meeting)
         .orElseThrow(NotFoundException::new);
   }
 
   private Optional<MeetingPublication> publication(BusinessView view) {
-    return publications.ofMeeting(view.caller().who(), body, meeting).view();
+    return publications.ofMeeting(view.caller().user(), body, meeting).view();
   }
 }

@@ -43,7 +43,7 @@ public record PublicPartPage(
       BusinessService.Preview preview,
       Optional<MeetingPublication> publication,
       FormData form,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     return new PublicPartPage(
         view,
         AbstractBusinessController.caption(view),
@@ -55,17 +55,17 @@ public record PublicPartPage(
         publication.stream().toList(),
         Urls.of(
             "public",
-            view.caller().who().partnership().value(),
+            view.caller().user().partnership().value(),
             "releases",
             preview.release().id()),
         form,
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   /** Returns the value of a question's response field. */
   public String response(BusinessAgenda.Question question) {
-    return form.is("place", Long.toString(question.place())) && form.is("do", "respond")
+    return form.is("place", Long.toString(question.sequence())) && form.is("do", "respond")
         ? form.text("response")
         : question.response();
   }
@@ -116,6 +116,6 @@ public record PublicPartPage(
   }
 
   public boolean confirms(MeetingPublication state) {
-    return state.awaits(business.caller().who().person()) && !state.outdated();
+    return state.awaits(business.caller().user().person()) && !state.outdated();
   }
 }

@@ -55,7 +55,7 @@ public class RaiseItemController extends AbstractController {
     FormData form = new FormData(sent);
     return OutcomePage.of(
         businessService.raise(
-            upcoming.caller().who(),
+            upcoming.caller().user(),
             body,
             ItemFormPage.add(form),
             CommandOptionFields.options(form)),
@@ -72,12 +72,12 @@ public class RaiseItemController extends AbstractController {
   }
 
   private Response show(
-      int status, UpcomingBusiness upcoming, FormData form, List<FieldError> wrong) {
+      int status, UpcomingBusiness upcoming, FormData form, List<FieldError> errors) {
     Link group = Link.to(upcoming.rules().body().name(), BodyPage.url(upcoming.caller(), body));
     return pages.show(
         status,
         "meetings/business/form.vm",
-        MeetingPage.subpage(upcoming.caller(), group, TITLE).failing(!wrong.isEmpty()),
+        MeetingPage.subpage(upcoming.caller(), group, TITLE).failing(!errors.isEmpty()),
         new ItemFormPage(
             group.text(),
             TITLE,
@@ -87,6 +87,6 @@ public class RaiseItemController extends AbstractController {
             true,
             form,
             UUID.randomUUID().toString(),
-            ErrorSummary.of(wrong)));
+            ErrorSummary.of(errors)));
   }
 }

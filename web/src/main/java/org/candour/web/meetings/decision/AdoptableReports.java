@@ -17,7 +17,7 @@ record AdoptableReports(CaseView view, ItemStanding item, boolean settles) {
   List<JournalEntry> of(String option) {
     return view.history().stream()
         .filter(e -> !e.effective())
-        .filter(e -> matches(e.what(), option))
+        .filter(e -> matches(e.event(), option))
         .toList();
   }
 

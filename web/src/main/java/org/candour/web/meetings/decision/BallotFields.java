@@ -96,7 +96,7 @@ record BallotFields(
 
   /** Returns the framework's voting rule as text. */
   String rule() {
-    return constitution().map(c -> c.voting().words()).orElse("");
+    return constitution().map(c -> c.voting().displayText()).orElse("");
   }
 
   private Optional<Constitution> constitution() {

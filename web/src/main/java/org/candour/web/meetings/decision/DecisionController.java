@@ -76,11 +76,11 @@ public class DecisionController extends AbstractController {
   public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
     DecisionForm form = form(formData);
-    List<FieldError> wrong = form.errors();
-    FormStage at = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage at = FormStage.of(formData, errors);
     if (at != FormStage.SEND) {
       DecisionStage stage = at == FormStage.CHECK ? DecisionStage.CHECK : DecisionStage.ANSWER;
-      return show(wrong.isEmpty() ? 200 : 422, form, stage, wrong);
+      return show(errors.isEmpty() ? 200 : 422, form, stage, errors);
     }
     if (!CommandOptionFields.hasVersionTag(formData)) {
       return show(
@@ -132,13 +132,13 @@ public class DecisionController extends AbstractController {
   }
 
   private Response show(
-      int status, DecisionForm form, DecisionStage stage, List<FieldError> wrong) {
-    DecisionPage page = form.page(wrong);
+      int status, DecisionForm form, DecisionStage stage, List<FieldError> errors) {
+    DecisionPage page = form.page(errors);
     return pages.show(
         status,
         "meetings/decision/" + stage.template(),
         MeetingPage.subpage(form.meeting().caller(), form.meeting(), page.step())
-            .failing(!wrong.isEmpty()),
+            .failing(!errors.isEmpty()),
         page);
   }
 

@@ -83,7 +83,7 @@ record DecisionForm(
               endorsement.guard(),
               endorsement.limits(),
               endorsement.owner(),
-              endorsement.asks(),
+              endorsement.questions(),
               endorsement.options(),
               Optional.empty(),
               false));
@@ -95,7 +95,7 @@ record DecisionForm(
     return review.type().step(step.id()).filter(Step.Endorsement.class::isInstance).isPresent();
   }
 
-  DecisionPage page(List<FieldError> wrong) {
+  DecisionPage page(List<FieldError> errors) {
     String at = MeetingPage.address(caller, meeting.status().body(), meeting.status().meeting());
     Optional<Offer> offer = offer();
     return new DecisionPage(
@@ -108,10 +108,10 @@ record DecisionForm(
         obstacles().stream()
             .map(
                 reason ->
-                    (reason.says() + reason.remedy().map(" "::concat).orElse(""))
+                    (reason.message() + reason.remedy().map(" "::concat).orElse(""))
                         .replaceFirst("\\.$", ""))
             .toList(),
-        item.quorum().says(),
+        item.quorum().message(),
         item.quorum().allows(),
         settles(),
         ChallengeView.of(
@@ -128,23 +128,23 @@ record DecisionForm(
         step.option(formData.text("option")).map(o -> o.label()).orElse(""),
         formData.text("option"),
         formData.text("basis"),
-        asks().stream().map(a -> question(a, wrong)).toList(),
+        questions().stream().map(a -> question(a, errors)).toList(),
         review.tests().stream()
             .map(t -> new AnswerLine(t.test().name(), TestView.label(t.finding().answer())))
             .toList(),
         ballots().list(),
         ballots().withoutVote(),
         ballots().rule(),
-        FieldError.messageFor("votes", wrong),
+        FieldError.messageFor("votes", errors),
         adoptable(),
         escalatesTo(),
         formData.text("reason"),
-        FieldError.messageFor("reason", wrong),
+        FieldError.messageFor("reason", errors),
         answers(),
         ballots().lines(),
         formData.carried(),
-        CommandOptionFields.of(formData, needsOverrideReason(wrong), meeting.tag(), wrong),
-        ErrorSummary.of(wrong));
+        CommandOptionFields.of(formData, needsOverrideReason(errors), meeting.tag(), errors),
+        ErrorSummary.of(errors));
   }
 
   /**
@@ -223,16 +223,16 @@ record DecisionForm(
     return step.option(formData.text("option")).isPresent();
   }
 
-  private List<PathwayQuestion> asks() {
-    return step.asks().stream()
+  private List<PathwayQuestion> questions() {
+    return step.questions().stream()
         .filter(step.items()::shows)
         .filter(a -> a.applies(formData.text("option"), view.assessment().facts()))
         .map(a -> a.in(view.assessment().facts()))
         .toList();
   }
 
-  private Question question(PathwayQuestion question, List<FieldError> wrong) {
-    return StepDocuments.question(view, review.review(), question, formData, wrong);
+  private Question question(PathwayQuestion question, List<FieldError> errors) {
+    return StepDocuments.question(view, review.review(), question, formData, errors);
   }
 
   private List<Question.Pick> adoptable() {
@@ -241,48 +241,48 @@ record DecisionForm(
             .map(
                 e ->
                     new Question.Pick(
-                        Long.toString(e.place()),
-                        "Entry " + e.place() + ", " + e.metadata().happened().words(),
-                        formData.is("adopts", Long.toString(e.place()))))
+                        Long.toString(e.sequence()),
+                        "Entry " + e.sequence() + ", " + e.metadata().happened().displayText(),
+                        formData.is("adopts", Long.toString(e.sequence()))))
             .toList();
   }
 
-  private boolean needsOverrideReason(List<FieldError> wrong) {
+  private boolean needsOverrideReason(List<FieldError> errors) {
     return offer().stream()
             .flatMap(o -> o.refused().stream())
             .anyMatch(ReasonView::isOverridableByAnyUser)
-        || wrong.stream().anyMatch(FieldError::yields);
+        || errors.stream().anyMatch(FieldError::overridable);
   }
 
   private List<AnswerLine> answers() {
     List<AnswerLine> lines = new ArrayList<>();
     lines.addAll(
         AnswerLine.of(
-            asks().stream().map(PathwayQuestion::field).toList(),
-            FormAnswers.of(asks(), formData).values()));
+            questions().stream().map(PathwayQuestion::field).toList(),
+            FormAnswers.of(questions(), formData).values()));
     if (formData.is("basis", "report")) {
       CommandOptionFields.options(formData)
           .happened()
-          .ifPresent(w -> lines.add(new AnswerLine("Date of the decision", w.words())));
+          .ifPresent(w -> lines.add(new AnswerLine("Date of the decision", w.displayText())));
     }
     return lines;
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     if (!isChosen()) {
-      wrong.add(notChosen());
+      errors.add(notChosen());
     }
-    wrong.addAll(FormAnswers.allowingDepartures(asks(), formData).errors());
+    errors.addAll(FormAnswers.allowingDepartures(questions(), formData).errors());
     List<FieldError> invalidVotes = ballots().validate();
     obstacles()
         .forEach(
             reason ->
-                wrong.add(
+                errors.add(
                     FieldError.of(reason, reason.field().filter("votes"::equals).orElse(""))));
-    wrong.addAll(invalidVotes.isEmpty() ? ballots().checkCarried(escalationRule()) : invalidVotes);
-    wrong.addAll(CommandOptionFields.validate(formData));
-    return wrong;
+    errors.addAll(invalidVotes.isEmpty() ? ballots().checkCarried(escalationRule()) : invalidVotes);
+    errors.addAll(CommandOptionFields.validate(formData));
+    return errors;
   }
 
   /** Warns before the check page. A decision that is reported afterwards is flagged instead. */
@@ -301,7 +301,7 @@ record DecisionForm(
     MultivaluedMap<String, String> fields = new MultivaluedHashMap<>(formData.fields());
     RecordedAnswers recorded = new RecordedAnswers(view, review, item.sitting(), meeting.names());
     recorded
-        .suggestions(asks())
+        .suggestions(questions())
         .forEach((id, text) -> fields.putSingle(FormAnswers.ANSWER + id, text));
     return new DecisionForm(meeting, item, view, review, step, caller, new FormData(fields));
   }
@@ -311,19 +311,19 @@ record DecisionForm(
   }
 
   List<FieldError> validateDisagreement() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength("reason", formData));
-    wrong.addAll(ballots().validate());
-    wrong.addAll(CommandOptionFields.validate(formData));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength("reason", formData));
+    errors.addAll(ballots().validate());
+    errors.addAll(CommandOptionFields.validate(formData));
     if (formData.text("reason").isEmpty()) {
-      wrong.add(0, FieldError.input("reason", "Say what is not agreed"));
+      errors.add(0, FieldError.input("reason", "Say what is not agreed"));
     }
-    return wrong;
+    return errors;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
   FieldError errors(Reason reason) {
     String field = reason.field().orElse("");
-    boolean asked = step.asks().stream().anyMatch(a -> a.field().id().equals(field));
+    boolean asked = step.questions().stream().anyMatch(a -> a.field().id().equals(field));
     return FieldError.of(reason, asked ? FormAnswers.ANSWER + field : ownField(field));
   }
 
@@ -343,7 +343,7 @@ record DecisionForm(
     return new AgendaCommand.DecideItem(
         item.item(),
         formData.text("option"),
-        FormAnswers.of(asks(), formData).values(),
+        FormAnswers.of(questions(), formData).values(),
         ballots().votes(),
         adopts);
   }

@@ -62,16 +62,16 @@ public class MinutesController extends AbstractController {
       int status,
       Optional<Integer> version,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       @Nullable String done) {
     MinutesView view = open(version);
     return pages.show(
         status,
         "minutes/minutes.vm",
         MinutesPage.layout(view, MinutesPaper.title(view))
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        MinutesPage.of(view, formData, wrong));
+        MinutesPage.of(view, formData, errors));
   }
 
   /** Sends, confirms or returns the minutes, according to the {@code do} field. */
@@ -86,7 +86,7 @@ public class MinutesController extends AbstractController {
         sends
             ? new MinutesCommand.SendMinutes(formData.person("chair"))
             : new MinutesCommand.AnswerMinutes(
-                place(formData), confirms, confirms ? "" : formData.text("reason"));
+                sequence(formData), confirms, confirms ? "" : formData.text("reason"));
     return OutcomePage.of(
         execute(formData, command),
         view ->
@@ -109,7 +109,7 @@ public class MinutesController extends AbstractController {
                 null));
   }
 
-  private static long place(FormData formData) {
+  private static long sequence(FormData formData) {
     String place = formData.text("place");
     return place.matches("[0-9]{1,18}") ? Long.parseLong(place) : 0;
   }
@@ -157,12 +157,12 @@ public class MinutesController extends AbstractController {
       MinutesPart part,
       String text,
       String meanwhile,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     String address = MinutesPage.address(view);
     return pages.show(
         status,
         "minutes/part.vm",
-        MinutesPage.layout(view, "Notes: " + part.title()).failing(!wrong.isEmpty()),
+        MinutesPage.layout(view, "Notes: " + part.title()).failing(!errors.isEmpty()),
         new MinutesPartPage(
             MinutesPaper.title(view),
             MinutesPage.part(part, view, address),
@@ -171,8 +171,8 @@ public class MinutesController extends AbstractController {
             text,
             part.versionTag(),
             meanwhile,
-            FieldError.messageFor(TEXT, wrong),
-            ErrorSummary.of(wrong)));
+            FieldError.messageFor(TEXT, errors),
+            ErrorSummary.of(errors)));
   }
 
   private static MinutesPart part(MinutesView view, String id) {

@@ -72,7 +72,7 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
   @Override
   protected Outcome<?> erase(
       MinutesView view, ErasureCommand.Erase command, CommandOptions options) {
-    return meetingService.execute(view.caller().who(), body, meeting, command, options);
+    return meetingService.execute(view.caller().user(), body, meeting, command, options);
   }
 
   @Override
@@ -87,7 +87,7 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
     return new ErasureForm(
         new Subject(
             view.bodyName(),
-            sent.place(),
+            sent.sequence(),
             MinutesPaper.title(view),
             "Sent on " + LondonTime.format(sent.at()),
             "The attendance and decisions are kept.",
@@ -95,14 +95,14 @@ public class MinutesErasureController extends AbstractErasureController<MinutesV
             address + "/erase",
             address,
             ""),
-        answers(view, sent.place()),
+        answers(view, sent.sequence()),
         formData);
   }
 
-  private static List<Answer> answers(MinutesView view, long place) {
+  private static List<Answer> answers(MinutesView view, long sequence) {
     return view.parts().stream()
         .filter(MinutesPart::kept)
-        .map(part -> new Answer(place, part.id(), part.title(), part.text()))
+        .map(part -> new Answer(sequence, part.id(), part.title(), part.text()))
         .toList();
   }
 }

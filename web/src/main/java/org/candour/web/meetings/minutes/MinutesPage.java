@@ -35,7 +35,7 @@ import org.candour.web.records.erasure.StoredDataForm;
  * @param confirms whether they await the user's confirmation
  * @param declarations links to the declarations without which some items are not shown
  * @param readEnough whether the user is shown enough to confirm them
- * @param place the sequence number of the entry that sent them
+ * @param sequence the sequence number of the entry that sent them
  * @param correct the URL that starts the next version; empty if the user may not
  * @param erase the URL for erasing notes; empty if the user may not
  * @param storedData where the business unit erases comments, drafts and unconfirmed versions
@@ -55,7 +55,7 @@ public record MinutesPage(
     boolean writes,
     boolean confirms,
     boolean readEnough,
-    long place,
+    long sequence,
     List<Pick> chairs,
     String correct,
     String erase,
@@ -73,13 +73,13 @@ public record MinutesPage(
   public record Part(
       String id,
       String title,
-      List<Block> says,
+      List<Block> blocks,
       List<Block> now,
       String text,
       String by,
       String edit) {}
 
-  static MinutesPage of(MinutesView view, FormData formData, List<FieldError> wrong) {
+  static MinutesPage of(MinutesView view, FormData formData, List<FieldError> errors) {
     String address = address(view);
     return new MinutesPage(
         MinutesPaper.title(view),
@@ -94,7 +94,7 @@ public record MinutesPage(
         view.writes(),
         view.confirms(),
         view.readEnough(),
-        view.sent().map(MinutesView.Sending::place).orElse(0L),
+        view.sent().map(MinutesView.Sending::sequence).orElse(0L),
         view.chairs().stream().map(person -> new Pick(person.id(), person.name(), false)).toList(),
         mayCorrect(view) ? version(address, view.confirmed() + 1) : "",
         view.erases() ? version(address, view.version()) + "/erase" : "",
@@ -107,8 +107,8 @@ public record MinutesPage(
             .mapToObj(number -> Link.to("Version " + number, version(address, number)))
             .toList(),
         formData.text("reason"),
-        FieldError.messageFor("reason", wrong),
-        ErrorSummary.of(wrong));
+        FieldError.messageFor("reason", errors),
+        ErrorSummary.of(errors));
   }
 
   private static boolean mayCorrect(MinutesView view) {
@@ -130,7 +130,7 @@ public record MinutesPage(
     return new Part(
         part.id(),
         part.title(),
-        PackPage.blocks(part.says()),
+        PackPage.blocks(part.passages()),
         PackPage.blocks(part.now().stream().map(MinutesPage::labelAsCurrent).toList()),
         part.text(),
         part.by(),

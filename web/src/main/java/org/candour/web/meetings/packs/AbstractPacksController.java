@@ -80,7 +80,7 @@ public abstract class AbstractPacksController extends AbstractController {
   private boolean isUnsent(PackView view, PackPageLayout layout) {
     return layout.canSend()
         && target() instanceof PackTarget.OfMeeting meeting
-        && packs.status(view.caller().who(), meeting).sent().isEmpty();
+        && packs.status(view.caller().user(), meeting).sent().isEmpty();
   }
 
   /** Saves a private note or requests the PDF, according to the {@code do} field. */

@@ -72,15 +72,15 @@ public class MeetingPacksController extends AbstractPacksController {
     PackDispatch dispatch = dispatch();
     FormData formData = new FormData(form);
     FormAnswers answers = FormAnswers.allowingDepartures(dispatch.questions(), formData);
-    List<FieldError> wrong = new ArrayList<>(answers.errors());
-    wrong.addAll(CommandOptionFields.checkLength("why", formData));
-    if (!wrong.isEmpty()) {
-      return showSendForm(422, dispatch, formData, wrong);
+    List<FieldError> errors = new ArrayList<>(answers.errors());
+    errors.addAll(CommandOptionFields.checkLength("why", formData));
+    if (!errors.isEmpty()) {
+      return showSendForm(422, dispatch, formData, errors);
     }
     // Sending is idempotent, so a double submission needs no key.
     return OutcomePage.of(
         packs.send(
-            dispatch.meeting().caller().who(),
+            dispatch.meeting().caller().user(),
             target(),
             new PackCommand.SendPack(answers.values()),
             new CommandOptions(
@@ -115,17 +115,18 @@ public class MeetingPacksController extends AbstractPacksController {
   }
 
   private Response showSendForm(
-      int status, PackDispatch dispatch, FormData formData, List<FieldError> wrong) {
+      int status, PackDispatch dispatch, FormData formData, List<FieldError> errors) {
     MeetingView view = dispatch.meeting();
     return pages.show(
         status,
         "packs/send.vm",
-        MeetingPage.subpage(view.caller(), view, "Send the pack").failing(!wrong.isEmpty()),
-        sendPage(dispatch, formData, wrong));
+        MeetingPage.subpage(view.caller(), view, "Send the pack").failing(!errors.isEmpty()),
+        sendPage(dispatch, formData, errors));
   }
 
-  private SendPackPage sendPage(PackDispatch dispatch, FormData formData, List<FieldError> wrong) {
-    return SendPackPage.of(dispatch, email.isEnabled(dispatch.meeting().caller()), formData, wrong);
+  private SendPackPage sendPage(PackDispatch dispatch, FormData formData, List<FieldError> errors) {
+    return SendPackPage.of(
+        dispatch, email.isEnabled(dispatch.meeting().caller()), formData, errors);
   }
 
   private PackDispatch dispatch() {

@@ -119,7 +119,7 @@ public record PackPage(
         DeclarationLinks.forCases(
             view.caller(), layout.undeclared(), layout.address() + "/" + view.number()),
         view.cover().frontSheet(),
-        blocks(view.cover().says(), List.of(), 0, number),
+        blocks(view.cover().passages(), List.of(), 0, number),
         sections);
   }
 
@@ -143,8 +143,8 @@ public record PackPage(
         part.shown(),
         part.partly(),
         part.file().map(file -> href(part, file, layout)).orElse(""),
-        part.place().unfit().map(UnprintableReason::words).orElse(""),
-        Remark.words(part.place().remarks()),
+        part.place().unfit().map(UnprintableReason::displayText).orElse(""),
+        Remark.displayText(part.place().remarks()),
         part.shown() && !part.caseReference().isEmpty(),
         part.note(),
         blocks(part.passages(), part.place().marks(), part.place().first(), number));

@@ -37,7 +37,7 @@ record PackPageLayout(
     if (target instanceof PackTarget.OfMeeting ofMeeting) {
       String above = MeetingPage.address(caller, ofMeeting.body(), ofMeeting.meeting());
       MeetingView meeting = atMeeting.orElseThrow();
-      List<String> undeclared = meeting.undeclaredCases(caller.who().person());
+      List<String> undeclared = meeting.undeclaredCases(caller.user().person());
       // With other cases to read, the page opens and links to the declarations instead.
       boolean nothingToRead =
           !undeclared.isEmpty()

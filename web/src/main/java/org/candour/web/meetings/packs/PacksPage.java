@@ -26,7 +26,7 @@ public record PacksPage(
     boolean unsent,
     List<ReasonView> refusals) {
 
-  public record Line(String name, String href, String says) {}
+  public record Line(String name, String href, String message) {}
 
   static PacksPage of(PackListView view, PackPageLayout layout, List<Reason> against) {
     return new PacksPage(

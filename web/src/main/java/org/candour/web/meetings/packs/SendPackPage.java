@@ -58,7 +58,7 @@ public record SendPackPage(
   }
 
   static SendPackPage of(
-      PackDispatch dispatch, boolean emailEnabled, FormData formData, List<FieldError> wrong) {
+      PackDispatch dispatch, boolean emailEnabled, FormData formData, List<FieldError> errors) {
     Caller caller = dispatch.meeting().caller();
     MeetingStatus meeting = dispatch.meeting().status();
     String meetingUrl = MeetingPage.address(caller, meeting.body(), meeting.meeting());
@@ -69,7 +69,7 @@ public record SendPackPage(
                     to -> emailEnabled && to.hasEmail(),
                     Collectors.mapping(PackDispatch.Recipient::name, Collectors.toList())));
     return new SendPackPage(
-        meeting.bodyName() + ", " + meeting.startsAt().words(),
+        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
         meetingUrl,
         meetingUrl + "/packs",
         meeting.cancelled(),
@@ -81,16 +81,16 @@ public record SendPackPage(
         byEmail.getOrDefault(false, List.of()),
         dispatch.tasks().stream().map(task -> task(task, caller)).toList(),
         dispatch.questions().stream()
-            .map(question -> Question.of(question, formData, wrong))
+            .map(question -> Question.of(question, formData, errors))
             .toList(),
         !dispatch.suggested().isEmpty(),
         CommandOptionFields.of(
             formData,
             dispatch.suggested().containsValue(false)
-                || wrong.stream().anyMatch(FieldError::yields),
+                || errors.stream().anyMatch(FieldError::overridable),
             "",
-            wrong),
-        ErrorSummary.of(wrong));
+            errors),
+        ErrorSummary.of(errors));
   }
 
   private static Task task(PackDispatch.Task task, Caller caller) {

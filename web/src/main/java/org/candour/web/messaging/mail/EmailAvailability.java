@@ -14,6 +14,6 @@ public class EmailAvailability {
   /** Returns false if no mail server is configured, and in a practice area. */
   public boolean isEnabled(Caller caller) {
     return config.getOptionalValue("candour.mail.host", String.class).isPresent()
-        && !SandboxId.isSandbox(caller.who().partnership());
+        && !SandboxId.isSandbox(caller.user().partnership());
   }
 }

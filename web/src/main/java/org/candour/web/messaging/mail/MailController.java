@@ -51,7 +51,7 @@ public class MailController extends AbstractController {
       return show(422, caller, List.of(MailPage.chooseOne()), "");
     }
     return OutcomePage.of(
-        mailService.execute(caller.who(), command.get(), CommandOptionFields.options(formData)),
+        mailService.execute(caller.user(), command.get(), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 MailPage.address(caller),
@@ -68,15 +68,15 @@ public class MailController extends AbstractController {
                 ""));
   }
 
-  private Response show(int status, Caller caller, List<FieldError> wrong, String done) {
-    MailView view = mailService.view(caller.who()).orElseThrow(NotFoundException::new);
+  private Response show(int status, Caller caller, List<FieldError> errors, String done) {
+    MailView view = mailService.view(caller.user()).orElseThrow(NotFoundException::new);
     boolean sends = email.isEnabled(caller);
     String from =
         sends ? config.getOptionalValue("candour.mail.from", String.class).orElse("") : "";
     return pages.show(
         status,
         "mail/mail.vm",
-        Page.of(caller, MenuSection.WORK, "Emails").failing(!wrong.isEmpty()).withBanner(done),
-        MailPage.of(view, caller, from, wrong));
+        Page.of(caller, MenuSection.WORK, "Emails").failing(!errors.isEmpty()).withBanner(done),
+        MailPage.of(view, caller, from, errors));
   }
 }

@@ -50,7 +50,7 @@ public record MailPage(
   /**
    * A notification in the email, with a link to its case. The link has no URL if there is no case.
    */
-  public record About(String says, Link in) {}
+  public record About(String message, Link in) {}
 
   /** Whether this installation sends email. */
   public boolean sends() {
@@ -63,7 +63,7 @@ public record MailPage(
   }
 
   static String address(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), MAIL);
+    return Urls.of("p", caller.user().partnership().value(), MAIL);
   }
 
   /**
@@ -84,8 +84,8 @@ public record MailPage(
     return FieldError.input(HOW, "Select how often you want emails");
   }
 
-  static MailPage of(MailView view, Caller caller, String from, List<FieldError> wrong) {
-    String base = Urls.of("p", caller.who().partnership().value());
+  static MailPage of(MailView view, Caller caller, String from, List<FieldError> errors) {
+    String base = Urls.of("p", caller.user().partnership().value());
     return new MailPage(
         address(caller),
         UUID.randomUUID().toString(),
@@ -97,7 +97,7 @@ public record MailPage(
         view.unreached().stream()
             .map(unreached -> person(unreached.person().value(), unreached.name(), base))
             .toList(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static Link person(String person, String name, String base) {
@@ -111,7 +111,7 @@ public record MailPage(
             .map(
                 about ->
                     new About(
-                        about.says(),
+                        about.message(),
                         about
                             .reference()
                             .map(r -> Link.to("Case " + r, base + Urls.of("cases", r)))

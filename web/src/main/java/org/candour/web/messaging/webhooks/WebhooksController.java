@@ -54,7 +54,7 @@ public class WebhooksController extends AbstractController {
     FormData formData = new FormData(sent);
     WebhookCommand command = WebhooksPage.command(formData);
     return OutcomePage.of(
-        webhooks.execute(caller.who(), command, CommandOptionFields.options(formData)),
+        webhooks.execute(caller.user(), command, CommandOptionFields.options(formData)),
         view ->
             view.made().isPresent()
                 // A new secret is shown only in this response, so do not redirect.
@@ -77,7 +77,7 @@ public class WebhooksController extends AbstractController {
   }
 
   private WebhooksView view(Caller caller) {
-    return webhooks.view(caller.who()).orElseThrow(NotFoundException::new);
+    return webhooks.view(caller.user()).orElseThrow(NotFoundException::new);
   }
 
   private Response show(
@@ -85,7 +85,7 @@ public class WebhooksController extends AbstractController {
       Caller caller,
       WebhooksView view,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       String done) {
     boolean sends = config.getOptionalValue("candour.address.public", String.class).isPresent();
     Page page = Page.of(caller, MenuSection.WORK, "Integrations");
@@ -93,8 +93,8 @@ public class WebhooksController extends AbstractController {
         status,
         "webhooks/callbacks.vm",
         page.withBreadcrumbs(Link.to("Emails", page.mail()))
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(done),
-        WebhooksPage.of(view, caller, sends, formData, wrong));
+        WebhooksPage.of(view, caller, sends, formData, errors));
   }
 }

@@ -63,7 +63,7 @@ public record WebhooksPage(
   public record Kind(String code, String label, boolean chosen) {}
 
   static String address(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "callbacks");
+    return Urls.of("p", caller.user().partnership().value(), "callbacks");
   }
 
   /** Builds the command from the submitted form. */
@@ -80,9 +80,9 @@ public record WebhooksPage(
   }
 
   static WebhooksPage of(
-      WebhooksView view, Caller caller, boolean sends, FormData formData, List<FieldError> wrong) {
+      WebhooksView view, Caller caller, boolean sends, FormData formData, List<FieldError> errors) {
     Set<String> chosen = new HashSet<>(formData.all(KINDS));
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     return new WebhooksPage(
         address(caller),
         UUID.randomUUID().toString(),
@@ -92,7 +92,7 @@ public record WebhooksPage(
         view.programs().stream().map(WebhooksPage::subscription).toList(),
         view.undelivered().stream().map(undelivered -> row(undelivered, base)).toList(),
         formData.text(ADDRESS),
-        FieldError.messageFor(ADDRESS, wrong),
+        FieldError.messageFor(ADDRESS, errors),
         Arrays.stream(ChangeKind.values())
             .map(
                 kind ->
@@ -101,7 +101,7 @@ public record WebhooksPage(
                         kind.description(),
                         chosen.isEmpty() || chosen.contains(kind.code())))
             .toList(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static Subscription subscription(WebhooksView.Webhook webhook) {
@@ -117,7 +117,7 @@ public record WebhooksPage(
   private static Row row(WebhooksView.Undelivered undelivered, String base) {
     return new Row(
         undelivered.server(),
-        undelivered.says(),
+        undelivered.message(),
         undelivered
             .reference()
             .map(r -> Link.to("Case " + r, base + Urls.of("cases", r)))

@@ -45,7 +45,7 @@ public record JoinPage(
         title(invited),
         open
             ? describeInvitee(invited)
-            : joinReasons(invited, reason -> Optional.of(reason.says())),
+            : joinReasons(invited, reason -> Optional.of(reason.message())),
         open ? next(invited) : joinReasons(invited, Reason::remedy),
         invited.name(),
         open || signsIn ? here : "",

@@ -32,24 +32,24 @@ record NewPartnershipForm(TenantAdminService adminService, FormData submitted) {
   }
 
   NewPartnershipPage page(List<Reason> reasons) {
-    List<FieldError> wrong =
+    List<FieldError> errors =
         reasons.stream().map(r -> FieldError.of(r, r.field().orElse(""))).toList();
     return new NewPartnershipPage(
-        text(NAME, wrong),
-        text(PERSON, wrong),
-        choice(REGION, adminService.regions(), wrong),
-        choice(TEMPLATE, templates(), wrong),
-        choice(AGENCY, agencies(), wrong),
-        choice(POST, posts(), wrong),
-        ErrorSummary.of(wrong));
+        text(NAME, errors),
+        text(PERSON, errors),
+        choice(REGION, adminService.regions(), errors),
+        choice(TEMPLATE, templates(), errors),
+        choice(AGENCY, agencies(), errors),
+        choice(POST, posts(), errors),
+        ErrorSummary.of(errors));
   }
 
-  private NewPartnershipPage.Text text(String field, List<FieldError> wrong) {
-    return new NewPartnershipPage.Text(submitted.text(field), FieldError.messageFor(field, wrong));
+  private NewPartnershipPage.Text text(String field, List<FieldError> errors) {
+    return new NewPartnershipPage.Text(submitted.text(field), FieldError.messageFor(field, errors));
   }
 
   private NewPartnershipPage.Choice choice(
-      String field, Map<String, String> all, List<FieldError> wrong) {
+      String field, Map<String, String> all, List<FieldError> errors) {
     String chosen = selectedOrOnlyOption(field, all);
     return new NewPartnershipPage.Choice(
         field,
@@ -62,13 +62,13 @@ record NewPartnershipForm(TenantAdminService adminService, FormData submitted) {
                         hint(option.getKey()),
                         option.getKey().equals(chosen)))
             .toList(),
-        FieldError.messageFor(field, wrong));
+        FieldError.messageFor(field, errors));
   }
 
   private String hint(String id) {
     return adminService.templates().stream()
         .filter(t -> t.id().equals(id))
-        .map(PolicyTemplate::says)
+        .map(PolicyTemplate::message)
         .findFirst()
         .orElse("");
   }

@@ -17,12 +17,12 @@ import org.candour.web.common.Urls;
 public record AccountPage(String roles, String agencies, List<Link> settings, List<Link> more) {
   static AccountPage of(
       Caller caller, boolean hasOtherPartnerships, Optional<String> signInSettings) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     List<Link> settings = new ArrayList<>();
     settings.add(
         Link.to(
             "Your telephone number and cover",
-            base + "/people/reach?who=" + Urls.encode(caller.who().person().value())));
+            base + "/people/reach?who=" + Urls.encode(caller.user().person().value())));
     settings.add(Link.to("Email settings", base + "/mail"));
     settings.add(Link.to("Where you are signed in", "/sessions"));
     signInSettings.ifPresent(

@@ -56,7 +56,7 @@ public class DemoUsersResource {
       throw new NotFoundException();
     }
     return issuer.get().people().stream()
-        .map(who -> who.partnershipName() + ": " + who.name() + ", " + who.post())
+        .map(person -> person.partnershipName() + ": " + person.name() + ", " + person.post())
         .collect(Collectors.joining("\n"));
   }
 }

@@ -76,7 +76,7 @@ public class DirectoryImportController extends AbstractController {
     String directory = OrganisationsController.url(caller);
     boolean handOver = config.getOptionalValue("candour.mail.host", String.class).isEmpty();
     return new ImportFlow(
-        organisationService.importer(caller.who(), handOver).orElseThrow(NotFoundException::new),
+        organisationService.importer(caller.user(), handOver).orElseThrow(NotFoundException::new),
         new ImportPage.Wording(
             "",
             TITLE,

@@ -56,7 +56,7 @@ public class OrganisationsController extends AbstractController {
 
   /** Returns the URL of the directory. */
   public static String url(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "organisations");
+    return Urls.of("p", caller.user().partnership().value(), "organisations");
   }
 
   /** Returns the URL of one organisation. */
@@ -223,7 +223,7 @@ public class OrganisationsController extends AbstractController {
     CommandOptions options =
         new CommandOptions(
             EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), form.key());
-    return organisationService.execute(caller.who(), command, options);
+    return organisationService.execute(caller.user(), command, options);
   }
 
   private static List<FieldError> toErrors(List<Reason> reasons, OrganisationFields fields) {

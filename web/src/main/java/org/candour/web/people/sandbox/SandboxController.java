@@ -72,8 +72,8 @@ public class SandboxController extends AbstractController {
             .withBanner(done),
         SandboxLaunchPage.of(
             Urls.of("p", partnership),
-            sandboxing.of(caller.who().partnership()),
-            draftService.open(caller.who()).filter(draft -> caller.inBusinessUnit()),
+            sandboxing.of(caller.user().partnership()),
+            draftService.open(caller.user()).filter(draft -> caller.inBusinessUnit()),
             caller.inBusinessUnit(),
             errors.stream().map(reason -> FieldError.of(reason, "")).toList()));
   }

@@ -100,7 +100,7 @@ public class BuilderController extends AbstractController {
                   error ->
                       FieldError.input(
                           error.name().isEmpty() ? "" : PolicyFieldView.id(error.name()),
-                          error.says()))
+                          error.message()))
               .toList());
     }
     String next = nextUrl(draft, formData, result.path());

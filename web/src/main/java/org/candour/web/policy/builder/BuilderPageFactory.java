@@ -135,7 +135,7 @@ final class BuilderPageFactory {
                 quorum instanceof QuorumNotSet unset && !unset.adopted()
                     ? unset.recommended()
                     : Optional.empty())
-        .map(Quorum::words)
+        .map(Quorum::displayText)
         .orElse("");
   }
 

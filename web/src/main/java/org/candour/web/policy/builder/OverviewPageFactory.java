@@ -93,16 +93,18 @@ record OverviewPageFactory(
               List.of(
                   StepSummary.referrers(type),
                   Integer.toString(StepSummary.referralQuestions(type)),
-                  required(type.referral().asks()))));
+                  required(type.referral().questions()))));
     }
     for (Step step : PathwayLayout.of(type).steps()) {
       StepSummary summary = new StepSummary(framework, type, step);
-      if (review.isPresent() || !step.asks().isEmpty()) {
+      if (review.isPresent() || !step.questions().isEmpty()) {
         lines.add(
             new Line(
                 Link.to(summary.name(), builder(path(type, step) + ".asks")),
                 List.of(
-                    summary.who(), Integer.toString(step.asks().size()), required(step.asks()))));
+                    summary.who(),
+                    Integer.toString(step.questions().size()),
+                    required(step.questions()))));
       }
     }
     return lines;
@@ -166,7 +168,7 @@ record OverviewPageFactory(
   private Line panel(Constitution panel) {
     Body body = panel.body();
     String meets =
-        String.join("; ", panel.meetings().stream().map(MeetingProgramme::words).toList());
+        String.join("; ", panel.meetings().stream().map(MeetingProgramme::displayText).toList());
     return new Line(
         Link.to(body.name(), builder("bodies." + body.id())),
         List.of(
@@ -175,7 +177,9 @@ record OverviewPageFactory(
                 ? StepSummary.NOT_SET
                 : PanelDescriber.chair(framework, body),
             StepSummary.quorum(panel.quorum()),
-            panel.voting() instanceof VotingNotSet ? StepSummary.NOT_SET : panel.voting().words(),
+            panel.voting() instanceof VotingNotSet
+                ? StepSummary.NOT_SET
+                : panel.voting().displayText(),
             meets.isEmpty() ? "When needed" : Sentence.capitalise(meets)));
   }
 
@@ -196,8 +200,8 @@ record OverviewPageFactory(
 
   private static String stage(EscalationPath.EscalationLevel level) {
     return Sentence.or(
-            level.routes().stream().map(route -> route.owner().said()).distinct().toList())
-        + level.within().map(limit -> " (" + limit.words() + ")").orElse("");
+            level.routes().stream().map(route -> route.owner().displayText()).distinct().toList())
+        + level.within().map(limit -> " (" + limit.displayText() + ")").orElse("");
   }
 
   private String usedFor(EscalationPath route) {
@@ -233,7 +237,7 @@ record OverviewPageFactory(
             lines.add(
                 new Line(
                     Link.to(id, draft.returningTo(url(), draft.sectionUrl(path, id))),
-                    List.of(rule.says(), rule.cites().words())));
+                    List.of(rule.text(), rule.cites().displayText())));
           }
         });
     return lines;

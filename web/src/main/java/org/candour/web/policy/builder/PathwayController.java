@@ -46,7 +46,7 @@ public class PathwayController extends AbstractController {
       return PageResponses.redirectTo(draft.chaptersUrl());
     }
     ClosureView calendar =
-        closureService.view(draft.caller().who()).orElseThrow(NotFoundException::new);
+        closureService.view(draft.caller().user()).orElseThrow(NotFoundException::new);
     return pages.show(
         "policy/builder/pathway.vm",
         draft.page(review.get().name(), Link.to("Change your policy", draft.chaptersUrl())),
@@ -72,7 +72,7 @@ public class PathwayController extends AbstractController {
 
   private Optional<ParsedDraft> parsed(OpenDraft draft, int revision) {
     return draftService
-        .text(draft.caller().who(), draft.draft().draft().id(), revision)
+        .text(draft.caller().user(), draft.draft().draft().id(), revision)
         .map(policy -> drafts.read(draft.caller(), policy.text()));
   }
 }

@@ -102,7 +102,7 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
         assumption(),
         links(url),
         draft.url(),
-        Urls.of("p", draft.caller().who().partnership().value(), "sandbox"));
+        Urls.of("p", draft.caller().user().partnership().value(), "sandbox"));
   }
 
   private String path() {
@@ -138,7 +138,7 @@ record PathwayPageFactory(OpenDraft draft, Framework framework, ReviewType revie
     return Stream.concat(
             draft.read().frameworkErrors().stream(),
             draft.read().warnings().stream()
-                .filter(warning -> (warning.place().path() + ".").startsWith(path() + ".")))
+                .filter(warning -> (warning.location().path() + ".").startsWith(path() + ".")))
         .map(
             problem ->
                 new PathwayPage.Point(

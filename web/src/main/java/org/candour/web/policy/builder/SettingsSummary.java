@@ -41,10 +41,10 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     if (!path.endsWith(".asks")) {
       return List.of();
     }
-    List<PathwayQuestion> asks =
+    List<PathwayQuestion> questions =
         referral
-            ? review.referral().asks()
-            : stepAt(EditablePolicy.parentPath(path)).map(Step::asks).orElse(List.of());
+            ? review.referral().questions()
+            : stepAt(EditablePolicy.parentPath(path)).map(Step::questions).orElse(List.of());
     Set<String> details = referral ? review.referral().facts() : Set.of();
     Stream<Question> facts =
         framework.facts().values().stream()
@@ -54,7 +54,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
                     Question.of(
                         "preview-" + fact.id(),
                         fact,
-                        asks.stream()
+                        questions.stream()
                             .filter(ask -> ask.field().id().equals(fact.id()))
                             .findFirst()
                             .flatMap(PathwayQuestion::rule),
@@ -63,7 +63,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
                         List.of()));
     return Stream.concat(
             facts,
-            asks.stream()
+            questions.stream()
                 .filter(ask -> !details.contains(ask.field().id()))
                 .map(ask -> Question.of(ask, FormData.empty(), List.of())))
         .toList();
@@ -99,7 +99,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     for (int i = 0; i < Math.min(ids.size(), review.tests().size()); i++) {
       WeightedCriterion criterion = review.tests().get(i);
       rows.add(
-          new SummaryRow(criterion.name(), criterion.rule().says(), form(path + "." + ids.get(i))));
+          new SummaryRow(criterion.name(), criterion.rule().text(), form(path + "." + ids.get(i))));
     }
     return rows;
   }
@@ -136,7 +136,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     rows.add(
         new SummaryRow(
             "Form",
-            step.asks().isEmpty() ? "No questions" : summary.form(),
+            step.questions().isEmpty() ? "No questions" : summary.form(),
             draft.builderUrl(path + ".asks")));
     if (!PathwayGraph.outcomes(step).isEmpty()) {
       rows.add(
@@ -150,7 +150,7 @@ record SettingsSummary(OpenDraft draft, Framework framework, ReviewType review, 
     rows.add(
         new SummaryRow(
             "Source",
-            step.rule().says() + " (" + step.rule().cites().words() + ")",
+            step.rule().text() + " (" + step.rule().cites().displayText() + ")",
             form(path) + "#f-rule-says"));
     return rows;
   }

@@ -28,6 +28,6 @@ public class CalendarController extends AbstractController {
         "calendar/calendar.vm",
         CalendarUrls.page(caller, CalendarUrls.TITLE).withBanner(FlashMessage.textFor(done)),
         CalendarPage.of(
-            closureService.view(caller.who()).orElseThrow(NotFoundException::new), caller));
+            closureService.view(caller.user()).orElseThrow(NotFoundException::new), caller));
   }
 }

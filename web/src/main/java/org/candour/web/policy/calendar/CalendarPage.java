@@ -74,7 +74,7 @@ public record CalendarPage(
         view.manages()
             ? name + ", " + LondonTime.format(LondonTime.dayOf(entryMetadata.recorded()))
             : "",
-        view.manages() ? CalendarUrls.closure(caller, closure.place()) : "",
+        view.manages() ? CalendarUrls.closure(caller, closure.sequence()) : "",
         closure.counts());
   }
 }

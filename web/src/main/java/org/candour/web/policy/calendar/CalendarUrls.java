@@ -16,20 +16,20 @@ final class CalendarUrls {
   private CalendarUrls() {}
 
   static String all(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "calendar");
+    return Urls.of("p", caller.user().partnership().value(), "calendar");
   }
 
   static String close(Caller caller) {
     return all(caller) + "/close";
   }
 
-  static String closure(Caller caller, long place) {
-    return all(caller) + Urls.of(Long.toString(place));
+  static String closure(Caller caller, long sequence) {
+    return all(caller) + Urls.of(Long.toString(sequence));
   }
 
   /** Returns the URL for appointing a second approver, or empty if there already is one. */
   static String appointApproverUrl(ClosureView view, Caller caller) {
-    return view.alone() ? Urls.of("p", caller.who().partnership().value(), "people") : "";
+    return view.alone() ? Urls.of("p", caller.user().partnership().value(), "people") : "";
   }
 
   static Page page(Caller caller, String title) {

@@ -50,14 +50,14 @@ public class CloseDaysController extends AbstractController {
   public Response send(MultivaluedMap<String, String> sent) {
     FormData formData = new FormData(sent);
     CloseDaysForm form = new CloseDaysForm(enter(), formData);
-    List<FieldError> wrong = form.errors();
-    FormStage stage = FormStage.of(formData, wrong);
+    List<FieldError> errors = form.errors();
+    FormStage stage = FormStage.of(formData, errors);
     if (stage == FormStage.FORM) {
-      return showForm(wrong.isEmpty() ? 200 : 422, form, wrong);
+      return showForm(errors.isEmpty() ? 200 : 422, form, errors);
     }
     if (stage == FormStage.CHECK) {
       return OutcomePage.of(
-          closureService.forecastImpact(form.caller().who(), form.command()),
+          closureService.forecastImpact(form.caller().user(), form.command()),
           impact ->
               pages.show(
                   "calendar/close-check.vm",
@@ -67,7 +67,7 @@ public class CloseDaysController extends AbstractController {
     }
     return OutcomePage.of(
         closureService.execute(
-            form.caller().who(), form.command(), CommandOptionFields.options(formData)),
+            form.caller().user(), form.command(), CommandOptionFields.options(formData)),
         view -> PageResponses.redirectTo(CalendarUrls.all(form.caller()), FlashMessage.RECORDED),
         (status, reasons) -> showRefusal(status, form, reasons));
   }
@@ -75,7 +75,7 @@ public class CloseDaysController extends AbstractController {
   private List<Link> scheduledMeetings(Caller caller, ClosureImpact impact) {
     return AffectedMeetings.links(
         caller,
-        listService.meetings(caller.who()),
+        listService.meetings(caller.user()),
         now(),
         (body, day) -> !day.isBefore(impact.from()) && !day.isAfter(impact.until()));
   }
@@ -93,11 +93,11 @@ public class CloseDaysController extends AbstractController {
     return caller;
   }
 
-  private Response showForm(int status, CloseDaysForm form, List<FieldError> wrong) {
+  private Response showForm(int status, CloseDaysForm form, List<FieldError> errors) {
     return pages.show(
         status,
         "calendar/close-form.vm",
-        CalendarUrls.below(form.caller(), TITLE).failing(!wrong.isEmpty()),
-        form.page(wrong));
+        CalendarUrls.below(form.caller(), TITLE).failing(!errors.isEmpty()),
+        form.page(errors));
   }
 }

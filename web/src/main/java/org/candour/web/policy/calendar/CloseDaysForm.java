@@ -27,19 +27,19 @@ record CloseDaysForm(Caller caller, FormData submitted) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>();
+    List<FieldError> errors = new ArrayList<>();
     DateInput from = DateInput.read(FROM, submitted);
-    from.errors().ifPresent(w -> wrong.add(FieldError.input(FROM, "The start date " + w)));
+    from.errors().ifPresent(w -> errors.add(FieldError.input(FROM, "The start date " + w)));
     if (from.when().isEmpty() && from.errors().isEmpty()) {
-      wrong.add(FieldError.input(FROM, "Enter the start date"));
+      errors.add(FieldError.input(FROM, "Enter the start date"));
     }
     DateInput.read(UNTIL, submitted)
         .errors()
-        .ifPresent(w -> wrong.add(FieldError.input(UNTIL, "The end date " + w)));
+        .ifPresent(w -> errors.add(FieldError.input(UNTIL, "The end date " + w)));
     if (submitted.text(NAME).isEmpty()) {
-      wrong.add(FieldError.input(NAME, "Enter a reason for the closure"));
+      errors.add(FieldError.input(NAME, "Enter a reason for the closure"));
     }
-    return wrong;
+    return errors;
   }
 
   /** Maps a refusal reason from the engine to the field it concerns. */
@@ -55,8 +55,8 @@ record CloseDaysForm(Caller caller, FormData submitted) {
   }
 
   /** Builds the input page. */
-  CloseDaysPage page(List<FieldError> wrong) {
-    return page("", false, List.of(), ClosureImpactSection.none(), wrong);
+  CloseDaysPage page(List<FieldError> errors) {
+    return page("", false, List.of(), ClosureImpactSection.none(), errors);
   }
 
   /** Builds the preview of the deadlines that would move. */
@@ -74,7 +74,7 @@ record CloseDaysForm(Caller caller, FormData submitted) {
       boolean second,
       List<Link> meetings,
       ClosureImpactSection moves,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     return new CloseDaysPage(
         CalendarUrls.close(caller),
         CalendarUrls.all(caller),
@@ -87,6 +87,6 @@ record CloseDaysForm(Caller caller, FormData submitted) {
         moves,
         submitted.carried(),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 }

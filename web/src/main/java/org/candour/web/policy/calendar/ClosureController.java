@@ -43,7 +43,7 @@ public class ClosureController extends AbstractController {
   @Inject ClosureService closureService;
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @GET
   @RateLimited(RateLimit.COMPARISON)
@@ -59,17 +59,17 @@ public class ClosureController extends AbstractController {
     Caller caller = caller();
     FormData formData = new FormData(sent);
     Closure closure = closure(view(caller));
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength(REASON, formData));
     boolean answers = closure.asked().isPresent();
     if (answers && !formData.is(ANSWER, "yes") && !formData.is(ANSWER, "no")) {
-      wrong.add(FieldError.input(ANSWER, "Select yes if you approve this change"));
+      errors.add(FieldError.input(ANSWER, "Select yes if you approve this change"));
     }
-    if (!wrong.isEmpty()) {
-      return show(422, caller, formData, wrong);
+    if (!errors.isEmpty()) {
+      return show(422, caller, formData, errors);
     }
     return OutcomePage.of(
         closureService.execute(
-            caller.who(), command(closure, formData), CommandOptionFields.options(formData)),
+            caller.user(), command(closure, formData), CommandOptionFields.options(formData)),
         view ->
             PageResponses.redirectTo(
                 CalendarUrls.all(caller),
@@ -89,10 +89,10 @@ public class ClosureController extends AbstractController {
         .<CalendarCommand>map(
             entry ->
                 new CalendarCommand.AnswerDays(
-                    entry.place(),
+                    entry.sequence(),
                     formData.is(ANSWER, "yes"),
                     Optional.of(reason).filter(r -> !r.isEmpty())))
-        .orElseGet(() -> new CalendarCommand.OpenDays(closure.place(), reason));
+        .orElseGet(() -> new CalendarCommand.OpenDays(closure.sequence(), reason));
   }
 
   private static FieldError toFieldError(Reason reason) {
@@ -101,20 +101,20 @@ public class ClosureController extends AbstractController {
 
   private ClosureView view(Caller caller) {
     return closureService
-        .view(caller.who())
+        .view(caller.user())
         .filter(ClosureView::manages)
         .orElseThrow(NotFoundException::new);
   }
 
   private Closure closure(ClosureView view) {
-    return view.at(place).orElseThrow(NotFoundException::new);
+    return view.at(sequence).orElseThrow(NotFoundException::new);
   }
 
-  private Response show(int status, Caller caller, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, Caller caller, FormData formData, List<FieldError> errors) {
     ClosureView view = view(caller);
     Closure closure = closure(view);
     ClosureImpact impact =
-        closureService.forecastImpact(caller.who(), place).orElseThrow(NotFoundException::new);
+        closureService.forecastImpact(caller.user(), sequence).orElseThrow(NotFoundException::new);
     return pages.show(
         status,
         "calendar/closure.vm",
@@ -123,7 +123,7 @@ public class ClosureController extends AbstractController {
                 closure.asked().isPresent()
                     ? "Approve a change to non-working days"
                     : "Remove non-working days")
-            .failing(!wrong.isEmpty()),
-        ClosurePage.of(closure, view, impact, caller, formData, wrong));
+            .failing(!errors.isEmpty()),
+        ClosurePage.of(closure, view, impact, caller, formData, errors));
   }
 }

@@ -30,10 +30,10 @@ public record ClosureImpactSection(
    *
    * @param more the number of further dates that are not listed
    */
-  public record Group(String id, String title, String says, List<Row> rows, int more) {}
+  public record Group(String id, String title, String message, List<Row> rows, int more) {}
 
   /** A sentence about two steps of a case that would be out of order. */
-  public record OutOfOrderLine(String reference, String href, String says) {}
+  public record OutOfOrderLine(String reference, String href, String message) {}
 
   /** Returns an empty section, for use before the impact is calculated. */
   static ClosureImpactSection none() {
@@ -89,7 +89,7 @@ public record ClosureImpactSection(
         Change.values());
     addUnmovedGroup(groups, impact, caller);
     return new ClosureImpactSection(
-        says(impact),
+        message(impact),
         impact.outOfOrder().stream()
             .limit(MAX_ROWS)
             .map(
@@ -97,7 +97,7 @@ public record ClosureImpactSection(
                     new OutOfOrderLine(
                         misplaced.reference(),
                         href(misplaced.reference(), caller),
-                        misplaced.steps().says()))
+                        misplaced.steps().message()))
             .toList(),
         Math.max(0, impact.outOfOrder().size() - MAX_ROWS),
         groups);
@@ -129,7 +129,7 @@ public record ClosureImpactSection(
       Caller caller,
       String id,
       String title,
-      String says,
+      String message,
       Predicate<ClosureImpact.Moved> which,
       Change... changes) {
     List<ClosureImpact.Moved> moveds =
@@ -142,13 +142,13 @@ public record ClosureImpactSection(
           new Group(
               id,
               title,
-              says,
+              message,
               moveds.stream().limit(MAX_ROWS).map(moved -> row(moved, caller)).toList(),
               Math.max(0, moveds.size() - MAX_ROWS)));
     }
   }
 
-  private static String says(ClosureImpact impact) {
+  private static String message(ClosureImpact impact) {
     if (impact.moved().isEmpty()) {
       return "No deadlines will change in any live case.";
     }
@@ -174,7 +174,7 @@ public record ClosureImpactSection(
   }
 
   private static String href(String reference, Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "cases", reference);
+    return Urls.of("p", caller.user().partnership().value(), "cases", reference);
   }
 
   private static String day(Optional<StepDeadline> due, String otherwise) {

@@ -48,10 +48,10 @@ public record ClosurePage(
       ClosureImpact impact,
       Caller caller,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     EntryMetadata asked = closure.asked().orElse(closure.entry()).metadata();
     return new ClosurePage(
-        CalendarUrls.closure(caller, closure.place()),
+        CalendarUrls.closure(caller, closure.sequence()),
         CalendarUrls.all(caller),
         CalendarUrls.formatDays(closure.from(), closure.until()),
         closure.name(),
@@ -65,10 +65,10 @@ public record ClosurePage(
         CalendarUrls.appointApproverUrl(view, caller),
         ClosureImpactSection.of(impact, caller),
         formData.text(ClosureController.REASON),
-        FieldError.messageFor(ClosureController.REASON, wrong),
+        FieldError.messageFor(ClosureController.REASON, errors),
         formData.text(ClosureController.ANSWER),
-        FieldError.messageFor(ClosureController.ANSWER, wrong),
+        FieldError.messageFor(ClosureController.ANSWER, errors),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 }

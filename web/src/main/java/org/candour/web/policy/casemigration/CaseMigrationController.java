@@ -72,18 +72,18 @@ public class CaseMigrationController extends AbstractController {
     return switch (formData.text("do")) {
       case "try" -> {
         if (dryRunService
-            .begin(caller.who(), DryRunService.version(version), text(view))
+            .begin(caller.user(), DryRunService.version(version), text(view))
             .isEmpty()) {
           throw new NotFoundException();
         }
         yield redirectToSelf(caller);
       }
       case "stop-trying" -> {
-        dryRunService.stop(caller.who(), DryRunService.version(version));
+        dryRunService.stop(caller.user(), DryRunService.version(version));
         yield redirectToSelf(caller);
       }
       case "stop-moving" -> {
-        caseMigrationService.stop(caller.who(), version);
+        caseMigrationService.stop(caller.user(), version);
         yield redirectToSelf(caller);
       }
       default -> migrate(caller, formData);
@@ -103,7 +103,7 @@ public class CaseMigrationController extends AbstractController {
     List<String> chosen = formData.is("do", "move-all") ? List.of() : ticked;
     return OutcomePage.of(
         caseMigrationService.begin(
-            caller.who(),
+            caller.user(),
             new CaseMigrationCommand.MoveCases(version, chosen),
             CommandOptionFields.options(formData)),
         begun -> redirectToSelf(caller),
@@ -119,13 +119,13 @@ public class CaseMigrationController extends AbstractController {
   }
 
   private static String base(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value());
+    return Urls.of("p", caller.user().partnership().value());
   }
 
   /** Loads a version that has a text, either published or sent for approval. */
   private VersionView version(Caller caller) {
     return versionService
-        .find(caller.who(), version)
+        .find(caller.user(), version)
         .filter(versionView -> versionView.policy().isPresent())
         .orElseThrow(NotFoundException::new);
   }
@@ -161,15 +161,15 @@ public class CaseMigrationController extends AbstractController {
         CaseMigrationPage.of(
             asked,
             dryRunService
-                .view(caller.who(), DryRunService.version(version))
+                .view(caller.user(), DryRunService.version(version))
                 .filter(tried -> tried.textHash().equals(text(view).sha256())),
-            caseMigrationService.view(caller.who(), version)));
+            caseMigrationService.view(caller.user(), version)));
   }
 
   /** Explains why no case can be migrated to the version today; empty if cases can be. */
   private static String whyUnavailable(VersionView view, Caller caller) {
     String version = "Version " + view.version();
-    return switch (view.stands()) {
+    return switch (view.status()) {
       case IN_FORCE -> "";
       case WAITS ->
           "Cases can be moved to this version once it is approved and in force. The"

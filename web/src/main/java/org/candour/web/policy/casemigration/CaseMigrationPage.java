@@ -46,7 +46,7 @@ public record CaseMigrationPage(
    * @param staying the cases that stay on their version, with the reasons
    */
   public record Progress(
-      boolean running, String says, int percent, List<UnmigratedCase> staying, String others) {}
+      boolean running, String message, int percent, List<UnmigratedCase> staying, String others) {}
 
   /** A case that stays on its version. */
   public record UnmigratedCase(String reference, String href, String why) {}
@@ -118,7 +118,11 @@ public record CaseMigrationPage(
     long all = move.waiting() + move.moved() + move.refused() + move.stopped();
     boolean running = move.waiting() > 0;
     String begun =
-        " " + move.by() + " started the move on " + new AtInstant(move.startedAt()).words() + ".";
+        " "
+            + move.by()
+            + " started the move on "
+            + new AtInstant(move.startedAt()).displayText()
+            + ".";
     long others = move.refused() - move.staying().size();
     return new Progress(
         running,

@@ -54,7 +54,7 @@ public class DraftDryRunController extends AbstractController {
   public Response show() {
     Caller caller = caller();
     DraftView draft = draft(caller);
-    Optional<DryRunView> tried = dryRunService.view(caller.who(), name(draft));
+    Optional<DryRunView> tried = dryRunService.view(caller.user(), name(draft));
     String base = Urls.of("p", partnership);
     return pages.show(
         "casemigration/draft.vm",
@@ -74,8 +74,8 @@ public class DraftDryRunController extends AbstractController {
     Caller caller = caller();
     DraftView draft = draft(caller);
     if (new FormData(sent).is("do", "stop-trying")) {
-      dryRunService.stop(caller.who(), name(draft));
-    } else if (dryRunService.begin(caller.who(), name(draft), text(draft)).isEmpty()) {
+      dryRunService.stop(caller.user(), name(draft));
+    } else if (dryRunService.begin(caller.user(), name(draft), text(draft)).isEmpty()) {
       throw new NotFoundException();
     }
     return PageResponses.redirectTo(draftUrl() + "/trial");
@@ -94,7 +94,7 @@ public class DraftDryRunController extends AbstractController {
       throw new NotFoundException();
     }
     return draftService
-        .open(caller.who())
+        .open(caller.user())
         .orElseThrow(
             () -> new RedirectionException(Response.Status.SEE_OTHER, URI.create(draftUrl())));
   }

@@ -15,7 +15,7 @@ import org.candour.domain.time.LondonTime;
  * @param more text giving the number of cases not listed; empty if all are
  */
 public record DryRunChangeLine(
-    String says,
+    String message,
     String count,
     String review,
     String rule,

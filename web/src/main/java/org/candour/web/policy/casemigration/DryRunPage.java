@@ -10,14 +10,14 @@ import org.candour.domain.time.AtInstant;
  * View model of a dry run of a draft or a version against the open cases.
  *
  * @param state {@code none}, {@code running}, {@code done} or {@code stopped}
- * @param says the progress, as text
+ * @param message the progress, as text
  * @param percent the percentage completed
  * @param counts summary sentences for the cases that are not listed, such as unchanged ones
  * @param staying the reasons why cases cannot be migrated, each with its first few cases
  */
 public record DryRunPage(
     String state,
-    String says,
+    String message,
     int percent,
     List<String> counts,
     List<DryRunChangeLine> changes,
@@ -26,7 +26,7 @@ public record DryRunPage(
 
   /** A reason why cases stay on their version. */
   public record StayLine(
-      String says,
+      String message,
       String remedy,
       String count,
       List<DryRunChangeLine.CaseLine> cases,
@@ -39,7 +39,7 @@ public record DryRunPage(
   static DryRunPage of(DryRunView view, String base) {
     return new DryRunPage(
         state(view.state()),
-        says(view),
+        message(view),
         view.cases() == 0 ? 100 : 100 * view.done() / view.cases(),
         counts(view),
         view.changes().stream().map(changeView -> DryRunChangeLine.of(changeView, base)).toList(),
@@ -54,8 +54,8 @@ public record DryRunPage(
     };
   }
 
-  private static String says(DryRunView view) {
-    String by = " by " + view.by() + " on " + new AtInstant(view.startedAt()).words() + ".";
+  private static String message(DryRunView view) {
+    String by = " by " + view.by() + " on " + new AtInstant(view.startedAt()).displayText() + ".";
     return switch (view.state()) {
       case RUNNING ->
           "Checked against " + view.done() + " of " + DryRunChangeLine.cases(view.cases()) + ".";
@@ -97,7 +97,7 @@ public record DryRunPage(
   private static StayLine stay(DryRunView.StayView stayView, String base) {
     int more = stayView.references().size() - MAX_LISTED;
     return new StayLine(
-        stayView.says(),
+        stayView.message(),
         stayView.remedy(),
         DryRunChangeLine.cases(stayView.references().size() + stayView.unnamed()),
         stayView.references().stream()

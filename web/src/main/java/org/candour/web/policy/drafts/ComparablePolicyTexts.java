@@ -45,24 +45,24 @@ record ComparablePolicyTexts(Casework casework, Caller caller) {
       return open().map(draftView -> new Text(DRAFT, "the draft", draftView.policy()));
     }
     return key.matches("[0-9]{1,6}")
-        ? casework.versions().find(caller.who(), Integer.parseInt(key)).flatMap(Text::of)
-        : casework.templates().find(caller.who(), key).map(Text::of);
+        ? casework.versions().find(caller.user(), Integer.parseInt(key)).flatMap(Text::of)
+        : casework.templates().find(caller.user(), key).map(Text::of);
   }
 
   private Optional<DraftView> open() {
-    return casework.drafts().open(caller.who());
+    return casework.drafts().open(caller.user());
   }
 
   /** Returns the draft, the versions (newest first) and then the templates. */
   List<Link> choices() {
     List<Link> choices = new ArrayList<>();
     open().ifPresent(draftView -> choices.add(Link.to("The draft", DRAFT)));
-    casework.versions().all(caller.who()).stream()
+    casework.versions().all(caller.user()).stream()
         .flatMap(versionView -> Text.of(versionView).stream())
         .forEach(text -> choices.add(Link.to("Version " + text.key(), text.key())));
     casework
         .templates()
-        .all(caller.who())
+        .all(caller.user())
         .forEach(templateView -> choices.add(choice(templateView)));
     return List.copyOf(choices);
   }

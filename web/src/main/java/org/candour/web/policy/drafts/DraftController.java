@@ -61,7 +61,7 @@ public class DraftController extends AbstractController {
     FormData formData = new FormData(sent);
     boolean meansPart = formData.is("do", "begin") && !formData.text("at").isEmpty();
     String part = PolicyUrls.part(caller, formData.text("at"), formData.text("rule"));
-    if (meansPart && caller.inBusinessUnit() && draftService.open(caller.who()).isPresent()) {
+    if (meansPart && caller.inBusinessUnit() && draftService.open(caller.user()).isPresent()) {
       return PageResponses.redirectTo(part);
     }
     if (formData.is("do", "undo")) {
@@ -75,7 +75,7 @@ public class DraftController extends AbstractController {
     }
     PolicyDraftCommand command = command(formData);
     Outcome<DraftView> outcome =
-        draftService.execute(caller.who(), command, CommandOptionFields.options(formData));
+        draftService.execute(caller.user(), command, CommandOptionFields.options(formData));
     List<MergeConflictView> clashes =
         outcome instanceof Outcome.Changed<DraftView> changed
             ? MergeConflictView.all(changed.current(), updateTargetText(caller))
@@ -109,9 +109,9 @@ public class DraftController extends AbstractController {
   /** Returns the text of the version that the draft would be updated to. */
   private String updateTargetText(Caller caller) {
     return draftService
-        .open(caller.who())
+        .open(caller.user())
         .flatMap(DraftView::following)
-        .flatMap(version -> versionService.find(caller.who(), version))
+        .flatMap(version -> versionService.find(caller.user(), version))
         .flatMap(VersionView::policy)
         .map(PolicyText::text)
         .orElse("");
@@ -171,7 +171,7 @@ public class DraftController extends AbstractController {
       List<FieldError> errors,
       List<MergeConflictView> clashes,
       FormData formData) {
-    if (!draftService.maySeeDrafts(caller.who())) {
+    if (!draftService.maySeeDrafts(caller.user())) {
       throw new NotFoundException();
     }
     return pages.show(
@@ -180,10 +180,10 @@ public class DraftController extends AbstractController {
         PolicyUrls.page(caller, "Draft of your policy").failing(!errors.isEmpty()).withBanner(done),
         DraftPage.of(
             caller,
-            draftService.open(caller.who()),
-            draftService.all(caller.who()),
-            versionService.all(caller.who()),
-            templateService.all(caller.who()),
+            draftService.open(caller.user()),
+            draftService.all(caller.user()),
+            versionService.all(caller.user()),
+            templateService.all(caller.user()),
             errors,
             clashes,
             formData));

@@ -93,12 +93,12 @@ public record DraftPage(
         versions.stream()
             .filter(
                 versionView ->
-                    versionView.stands() != Status.WAITS && versionView.stands() != Status.RETURNED)
+                    versionView.status() != Status.WAITS && versionView.status() != Status.RETURNED)
             .map(versionView -> version(versionView, versions))
             .toList(),
         templates,
         versions.stream()
-            .filter(versionView -> versionView.stands() == Status.WAITS)
+            .filter(versionView -> versionView.status() == Status.WAITS)
             .map(
                 versionView ->
                     Link.to(
@@ -138,7 +138,7 @@ public record DraftPage(
   }
 
   private static String describeMissingVersion(VersionView following) {
-    boolean ahead = following.stands() == Status.SCHEDULED;
+    boolean ahead = following.status() == Status.SCHEDULED;
     return "Version "
         + following.version()
         + (ahead ? " takes" : " took")
@@ -155,17 +155,16 @@ public record DraftPage(
     int latest =
         all.stream()
             .filter(
-                other -> other.stands() == Status.IN_FORCE || other.stands() == Status.SCHEDULED)
+                other -> other.status() == Status.IN_FORCE || other.status() == Status.SCHEDULED)
             .mapToInt(VersionView::version)
             .max()
             .orElse(0);
-    String words =
+    String text =
         "Version "
             + versionView.version()
             + ", "
-            + versionView.stands().label().toLowerCase(Locale.UK);
-    return new Link(
-        words, Integer.toString(versionView.version()), versionView.version() == latest);
+            + versionView.status().label().toLowerCase(Locale.UK);
+    return new Link(text, Integer.toString(versionView.version()), versionView.version() == latest);
   }
 
   /** Returns the saved revisions, newest first. */

@@ -95,7 +95,7 @@ public class DraftTextController extends AbstractController {
         draft,
         formData,
         file.text(),
-        draftService.mergeImport(caller.who(), draft, applyText(formData, file.text())));
+        draftService.mergeImport(caller.user(), draft, applyText(formData, file.text())));
   }
 
   /** Saves the text, unless an outdated text was pasted over the one that the form showed. */
@@ -105,9 +105,9 @@ public class DraftTextController extends AbstractController {
         formData.is(DraftTextPage.ASKED, "yes")
             ? Optional.empty()
             : formData.is(DraftTextPage.KEEPS, UploadedPolicyText.FIELD)
-                ? Optional.of(draftService.mergeImport(caller.who(), draft, made))
+                ? Optional.of(draftService.mergeImport(caller.user(), draft, made))
                 : draftService.mergeImport(
-                    caller.who(), draft, shownRevision(draft, formData), made);
+                    caller.user(), draft, shownRevision(draft, formData), made);
     return old.map(result -> saveInferringBase(caller, draft, formData, written, result))
         .orElseGet(() -> save(caller, draft, formData, written));
   }
@@ -205,7 +205,7 @@ public class DraftTextController extends AbstractController {
     int seen = shownRevision(draft, formData);
     PolicyText old =
         draftService
-            .text(caller.who(), draft.draft().id(), seen)
+            .text(caller.user(), draft.draft().id(), seen)
             .orElseThrow(NotFoundException::new);
     String text =
         DraftTextSelector.restoreLineEndings(
@@ -221,7 +221,7 @@ public class DraftTextController extends AbstractController {
     DraftTextSelector selector = written.what();
     Outcome<DraftView> outcome =
         draftService.execute(
-            caller.who(), written.command(), CommandOptionFields.options(formData));
+            caller.user(), written.command(), CommandOptionFields.options(formData));
     if (outcome instanceof Outcome.Changed<DraftView> changed) {
       return show(
           409,
@@ -232,7 +232,7 @@ public class DraftTextController extends AbstractController {
           MergeConflictView.all(
               changed.current(),
               draftService
-                  .text(caller.who(), written.draft().id(), changed.current().draft().revision())
+                  .text(caller.user(), written.draft().id(), changed.current().draft().revision())
                   .map(PolicyText::text)
                   .orElse("")),
           List.of());
@@ -261,7 +261,7 @@ public class DraftTextController extends AbstractController {
   private DraftView open(Caller caller) {
     return Optional.of(caller)
         .filter(Caller::inBusinessUnit)
-        .flatMap(otherCaller -> draftService.open(otherCaller.who()))
+        .flatMap(otherCaller -> draftService.open(otherCaller.user()))
         .orElseThrow(NotFoundException::new);
   }
 

@@ -26,7 +26,7 @@ public class DraftTextDownload extends AbstractController {
       @QueryParam("what") @DefaultValue(DraftTextSelector.POLICY) String what,
       @QueryParam("part") @DefaultValue("") String part) {
     Caller caller = caller();
-    DraftView draft = draftService.open(caller.who()).orElseThrow(NotFoundException::new);
+    DraftView draft = draftService.open(caller.user()).orElseThrow(NotFoundException::new);
     DraftTextSelector text = new DraftTextSelector(what, part);
     String kind = part.isEmpty() ? DraftTextSelector.POLICY : part.replaceAll("[^a-z0-9]+", "-");
     String name =

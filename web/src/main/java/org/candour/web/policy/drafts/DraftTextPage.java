@@ -47,9 +47,9 @@ public record DraftTextPage(
   static final String KEEPS = "keeps";
 
   /** A validation error on a line. */
-  public record LineError(int line, String says, String fix) {
+  public record LineError(int line, String message, String fix) {
     static LineError of(FrameworkError error) {
-      return new LineError(error.place().line(), error.message(), error.suggestedFix());
+      return new LineError(error.location().line(), error.message(), error.suggestedFix());
     }
   }
 
@@ -127,7 +127,7 @@ public record DraftTextPage(
     FrameworkReadResult read =
         reader.read(
             policy.getBytes(StandardCharsets.UTF_8),
-            new UploadContext(Optional.of(caller.who().partnership()), Optional.empty()));
+            new UploadContext(Optional.of(caller.user().partnership()), Optional.empty()));
     List<FrameworkError> errors =
         ofExamples
             ? read.framework()

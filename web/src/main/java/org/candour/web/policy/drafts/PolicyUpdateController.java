@@ -26,15 +26,15 @@ public class PolicyUpdateController extends AbstractController {
   @RateLimited(RateLimit.POLICY)
   public Response show() {
     Caller caller = caller();
-    if (!draftService.maySeeDrafts(caller.who())) {
+    if (!draftService.maySeeDrafts(caller.user())) {
       throw new NotFoundException();
     }
-    boolean draftOpen = draftService.open(caller.who()).isPresent();
+    boolean draftOpen = draftService.open(caller.user()).isPresent();
     return pages.show(
         "policy/drafts/update.vm",
         PolicyUrls.page(caller, "Policy update"),
         policyUpdateService
-            .offer(caller.who())
+            .offer(caller.user())
             .map(offer -> PolicyUpdatePage.of(caller, offer, draftOpen))
             .orElseGet(PolicyUpdatePage::none));
   }

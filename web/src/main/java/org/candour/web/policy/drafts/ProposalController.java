@@ -70,7 +70,7 @@ public class ProposalController extends AbstractController {
             : new PolicyVersionCommand.ReturnVersion(
                 version, formData.text("text"), formData.text("reason"));
     return OutcomePage.of(
-        versionService.execute(caller.who(), command, CommandOptionFields.options(formData)),
+        versionService.execute(caller.user(), command, CommandOptionFields.options(formData)),
         after ->
             PageResponses.redirectTo(
                 PolicyUrls.versions(caller),
@@ -90,7 +90,7 @@ public class ProposalController extends AbstractController {
       int status, Caller caller, String done, FormData formData, List<FieldError> errors) {
     VersionView view =
         versionService
-            .find(caller.who(), version)
+            .find(caller.user(), version)
             .filter(versionView -> versionView.proposed().isPresent())
             .orElseThrow(NotFoundException::new);
     return pages.show(
@@ -102,7 +102,7 @@ public class ProposalController extends AbstractController {
         ProposalPage.of(
             caller,
             view,
-            versionService.approvers(caller.who(), view.writers()).isEmpty(),
+            versionService.approvers(caller.user(), view.writers()).isEmpty(),
             impact(caller, view),
             formData,
             errors));
@@ -111,19 +111,19 @@ public class ProposalController extends AbstractController {
   private ProposalPage.Impact impact(Caller caller, VersionView view) {
     VersionService versions = versionService;
     Optional<PolicyText> before =
-        versions.find(caller.who(), view.basedOn()).flatMap(VersionView::policy);
+        versions.find(caller.user(), view.basedOn()).flatMap(VersionView::policy);
     return new ProposalPage.Impact(
         before.flatMap(was -> view.policy().map(is -> versions.between(was, is))).orElse(List.of()),
         before
             .flatMap(was -> view.policy().map(is -> versions.examplesChanged(was, is)))
             .orElse(List.of()),
-        versions.inheritedChanges(caller.who(), view),
-        versions.revertingVersions(caller.who(), view),
+        versions.inheritedChanges(caller.user(), view),
+        versions.revertingVersions(caller.user(), view),
         before
             .flatMap(was -> view.policy().flatMap(is -> DraftComparison.of(was.text(), is.text())))
             .map(
                 comparison ->
-                    ChangeSummary.of(comparison, dryRunService.preview(caller.who(), view)))
+                    ChangeSummary.of(comparison, dryRunService.preview(caller.user(), view)))
             .orElse(ChangeSummary.none()));
   }
 }

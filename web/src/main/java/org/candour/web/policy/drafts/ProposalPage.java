@@ -43,7 +43,7 @@ import org.candour.web.policy.PolicyPage;
  */
 public record ProposalPage(
     int version,
-    String stands,
+    String status,
     String from,
     String sentBy,
     String writers,
@@ -107,11 +107,11 @@ public record ProposalPage(
                     new FrameworkReader()
                         .read(
                             policyText.text().getBytes(StandardCharsets.UTF_8),
-                            UploadContext.to(caller.who().partnership(), view.from())));
+                            UploadContext.to(caller.user().partnership(), view.from())));
     boolean waits = proposed.isPending();
     return new ProposalPage(
         view.version(),
-        view.stands().label(),
+        view.status().label(),
         LondonTime.format(view.from()),
         view.name(sent.metadata().by().person())
             + ", "
@@ -148,7 +148,7 @@ public record ProposalPage(
         .map(
             warningView ->
                 (warningView.where().isEmpty() ? "" : warningView.where() + ": ")
-                    + warningView.says()
+                    + warningView.message()
                     + " "
                     + warningView.fix())
         .toList();

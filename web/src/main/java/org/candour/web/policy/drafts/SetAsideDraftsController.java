@@ -24,7 +24,7 @@ public class SetAsideDraftsController extends AbstractController {
   @GET
   public Response show(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
-    if (!draftService.maySeeDrafts(caller.who())) {
+    if (!draftService.maySeeDrafts(caller.user())) {
       throw new NotFoundException();
     }
     return pages.show(
@@ -33,6 +33,8 @@ public class SetAsideDraftsController extends AbstractController {
         PolicyUrls.belowDraft(caller, SetAsideDraftsPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
         SetAsideDraftsPage.of(
-            caller, draftService.aside(caller.who()), draftService.open(caller.who()).isPresent()));
+            caller,
+            draftService.aside(caller.user()),
+            draftService.open(caller.user()).isPresent()));
   }
 }

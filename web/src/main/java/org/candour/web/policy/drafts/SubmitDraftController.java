@@ -63,7 +63,7 @@ public class SubmitDraftController extends AbstractController {
   public Response form() {
     Caller caller = caller();
     DraftView draft = open(caller);
-    LocalDate earliest = versionService.earliestStart(caller.who());
+    LocalDate earliest = versionService.earliestStart(caller.user());
     FormData previous = ResubmissionDefaults.of(draft, earliest);
     OpenDraft open = drafts.open(caller());
     return show(
@@ -100,7 +100,7 @@ public class SubmitDraftController extends AbstractController {
     LocalDate day = from.when().orElseThrow().day();
     return OutcomePage.of(
         versionService.execute(
-            caller.who(),
+            caller.user(),
             new PolicyVersionCommand.SendDraft(
                 draft.draft().id(),
                 save(open, seen, answered.policy()),
@@ -125,7 +125,7 @@ public class SubmitDraftController extends AbstractController {
     PolicyDraftCommand revise =
         new PolicyDraftCommand.ReviseDraft(
             open.draft().draft().id(), seen, answered.text(), answered.examples());
-    return draftService.execute(open.caller().who(), revise, CommandOptions.now())
+    return draftService.execute(open.caller().user(), revise, CommandOptions.now())
                 instanceof Outcome.Done<DraftView> done
             && done.result().draft().revision() == seen + 1
         ? seen + 1
@@ -185,14 +185,14 @@ public class SubmitDraftController extends AbstractController {
   private DraftView open(Caller caller) {
     return Optional.of(caller)
         .filter(Caller::inBusinessUnit)
-        .flatMap(otherCaller -> draftService.open(otherCaller.who()))
+        .flatMap(otherCaller -> draftService.open(otherCaller.user()))
         .orElseThrow(NotFoundException::new);
   }
 
   /** Returns the draft's authors, including the sender. */
   private static Set<PersonId> writers(Caller caller, DraftView draft) {
     return Stream.concat(
-            draft.revisions().stream().map(RevisionRow::by), Stream.of(caller.who().person()))
+            draft.revisions().stream().map(RevisionRow::by), Stream.of(caller.user().person()))
         .collect(Collectors.toSet());
   }
 
@@ -214,12 +214,12 @@ public class SubmitDraftController extends AbstractController {
         SubmitDraftPage.of(
             caller,
             draft,
-            versionService.approvers(caller.who(), writers(caller, draft)),
-            versionService.changesNothing(caller.who(), draft),
-            versionService.changes(caller.who(), draft),
-            versionService.revertingVersions(caller.who(), draft),
+            versionService.approvers(caller.user(), writers(caller, draft)),
+            versionService.changesNothing(caller.user(), draft),
+            versionService.changes(caller.user(), draft),
+            versionService.revertingVersions(caller.user(), draft),
             review,
-            versionService.earliestStart(caller.who()),
+            versionService.earliestStart(caller.user()),
             formData,
             errors));
   }

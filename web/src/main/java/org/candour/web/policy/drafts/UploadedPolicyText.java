@@ -54,18 +54,18 @@ record UploadedPolicyText(String text, Optional<Integer> revision, List<FieldErr
 
   private static String lineHint(List<FrameworkError> errors) {
     return errors.stream()
-        .map(frameworkError -> frameworkError.place().line())
+        .map(frameworkError -> frameworkError.location().line())
         .filter(line -> line > 1)
         .findFirst()
         .map(line -> " It can be read up to line " + line + ".")
         .orElse("");
   }
 
-  private static UploadedPolicyText rejected(String says, String fix) {
+  private static UploadedPolicyText rejected(String message, String fix) {
     return new UploadedPolicyText(
         "",
         Optional.empty(),
-        List.of(FieldError.of(Reason.input(FIELD, says).withRemedy(fix), FIELD)));
+        List.of(FieldError.of(Reason.input(FIELD, message).withRemedy(fix), FIELD)));
   }
 
   /** Returns the file name for a download. */

@@ -51,8 +51,8 @@ public class VersionsController extends AbstractController {
         PolicyUrls.page(caller, "Versions").withBanner(FlashMessage.textFor(done)),
         VersionsPage.of(
             caller,
-            versionService.all(caller.who()),
-            templateService.all(caller.who()),
+            versionService.all(caller.user()),
+            templateService.all(caller.user()),
             new ComparablePolicyTexts(casework, caller).choices()));
   }
 
@@ -68,7 +68,7 @@ public class VersionsController extends AbstractController {
     VersionView view = version(caller, version);
     String text = view.policy().orElseThrow(NotFoundException::new).text();
     ParsedDraft read =
-        ParsedDraft.of(text, UploadContext.to(caller.who().partnership(), view.from()));
+        ParsedDraft.of(text, UploadContext.to(caller.user().partnership(), view.from()));
     PolicyReader.View shown =
         new PolicyReader(
                 caller,
@@ -76,7 +76,7 @@ public class VersionsController extends AbstractController {
                 read.framework(),
                 PolicyUrls.version(caller, version),
                 "",
-                () -> new PolicyReader.Header(view.stands().label() + ".", List.of(), ""),
+                () -> new PolicyReader.Header(view.status().label() + ".", List.of(), ""),
                 () -> PolicyPage.WarningView.all(text, read.warnings()))
             .open(PolicyUrls.belowVersions(caller, "Version " + version), section, query)
             .orElseThrow(NotFoundException::new);
@@ -84,7 +84,7 @@ public class VersionsController extends AbstractController {
   }
 
   private VersionView version(Caller caller, int version) {
-    return versionService.find(caller.who(), version).orElseThrow(NotFoundException::new);
+    return versionService.find(caller.user(), version).orElseThrow(NotFoundException::new);
   }
 
   @GET
@@ -103,7 +103,7 @@ public class VersionsController extends AbstractController {
     FormData formData = new FormData(sent);
     return OutcomePage.of(
         versionService.execute(
-            caller.who(),
+            caller.user(),
             new PolicyVersionCommand.WithdrawVersion(version, formData.text("reason")),
             CommandOptionFields.options(formData)),
         view ->
@@ -130,6 +130,6 @@ public class VersionsController extends AbstractController {
         "policy/drafts/withdrawal.vm",
         PolicyUrls.belowVersions(caller, "Withdraw version " + version).failing(!errors.isEmpty()),
         VersionWithdrawalPage.of(
-            caller, view, versionService.survivingChanges(caller.who(), view), formData, errors));
+            caller, view, versionService.survivingChanges(caller.user(), view), formData, errors));
   }
 }

@@ -38,7 +38,7 @@ public record VersionsPage(
   public record Row(
       int version,
       String href,
-      String stands,
+      String status,
       String colour,
       String from,
       String by,
@@ -70,7 +70,7 @@ public record VersionsPage(
 
   /** Describes the origin of versions that were never sent for approval. */
   private static String origin(Caller caller, List<TemplateView> templates) {
-    return SandboxId.isSandbox(caller.who().partnership())
+    return SandboxId.isSandbox(caller.user().partnership())
         ? "Copied from your policy for this practice area"
         : templates.stream()
             .filter(TemplateView::begun)
@@ -84,8 +84,8 @@ public record VersionsPage(
     return new Row(
         versionView.version(),
         versionView.policy().isPresent() ? PolicyUrls.version(caller, versionView.version()) : "",
-        versionView.stands().label(),
-        colour(versionView.stands()),
+        versionView.status().label(),
+        colour(versionView.status()),
         from(versionView),
         versionView.proposed().map(proposed -> by(proposed, versionView)).orElse(came)
             + withdrawn(versionView)
@@ -96,14 +96,14 @@ public record VersionsPage(
         versionView.withdraws()
             ? PolicyUrls.version(caller, versionView.version()) + "/withdrawal"
             : "",
-        versionView.isAhead() || versionView.stands() == Status.IN_FORCE,
-        caller.inBusinessUnit() && versionView.stands() == Status.IN_FORCE
+        versionView.isAhead() || versionView.status() == Status.IN_FORCE,
+        caller.inBusinessUnit() && versionView.status() == Status.IN_FORCE
             ? PolicyUrls.version(caller, versionView.version()) + "/cases"
             : "");
   }
 
   private static String from(VersionView versionView) {
-    return switch (versionView.stands()) {
+    return switch (versionView.status()) {
           case WITHDRAWN, RETURNED -> "Was due to take effect on ";
           case WAITS -> "Takes effect on ";
           case SCHEDULED, IN_FORCE, REPLACED -> "From ";
@@ -120,14 +120,14 @@ public record VersionsPage(
             + ", approved by "
             + proposed.answer().map(entry -> view.name(entry.metadata().by().person())).orElse("")
             + view.noted().stream()
-                .map(says -> ". " + says.replaceFirst("\\.$", ""))
+                .map(message -> ". " + message.replaceFirst("\\.$", ""))
                 .collect(Collectors.joining())
         : written;
   }
 
   private static String withdrawn(VersionView view) {
     List<String> responses = ApprovalResponseFormatter.all(view.answers(), view.names());
-    return view.stands() == Status.WITHDRAWN && !responses.isEmpty()
+    return view.status() == Status.WITHDRAWN && !responses.isEmpty()
         ? ". " + responses.get(responses.size() - 1)
         : "";
   }
@@ -138,13 +138,13 @@ public record VersionsPage(
                 .anyMatch(
                     versionView ->
                         versionView.version() == view.madeFrom()
-                            && versionView.stands() == Status.WITHDRAWN)
+                            && versionView.status() == Status.WITHDRAWN)
         ? ". It also includes the changes in version " + view.madeFrom()
         : "";
   }
 
-  private static String colour(Status stands) {
-    return switch (stands) {
+  private static String colour(Status status) {
+    return switch (status) {
       case IN_FORCE -> "green";
       case SCHEDULED -> "blue";
       case WAITS -> "yellow";

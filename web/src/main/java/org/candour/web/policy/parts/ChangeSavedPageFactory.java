@@ -59,7 +59,7 @@ public class ChangeSavedPageFactory {
 
   private PolicyText text(OpenDraft draft, int revision) {
     return draftService
-        .text(draft.caller().who(), draft.draft().draft().id(), revision)
+        .text(draft.caller().user(), draft.draft().draft().id(), revision)
         .orElseThrow(NotFoundException::new);
   }
 

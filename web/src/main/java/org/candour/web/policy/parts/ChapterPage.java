@@ -51,7 +51,7 @@ public record ChapterPage(
     writer.sections(chapter, sections);
     List<String> left =
         writer.frameworkErrors().stream()
-            .filter(error -> SentenceView.within(error.place().path(), chapter.at()))
+            .filter(error -> SentenceView.within(error.location().path(), chapter.at()))
             .map(error -> draft.plainChecks().line(error))
             .toList();
     return new ChapterPage(chapter.title(), draft.chaptersUrl(), sections, left);
@@ -95,7 +95,7 @@ public record ChapterPage(
                 changes,
                 frameworkErrors);
         frameworkErrors.removeIf(
-            error -> SentenceView.within(error.place().path(), policyStatement.at()));
+            error -> SentenceView.within(error.location().path(), policyStatement.at()));
         sentences.add(view);
         topic = policyStatement.topic();
       }

@@ -32,7 +32,7 @@ public record ChaptersPage(
   public record ChapterLine(String title, String href, String notes) {}
 
   /** A matching sentence. */
-  public record SearchHit(String says, String href) {}
+  public record SearchHit(String message, String href) {}
 
   /**
    * The matches in one step, panel or other section.
@@ -78,7 +78,7 @@ public record ChaptersPage(
             .count();
     long errors =
         draft.frameworkErrors().stream()
-            .filter(error -> SentenceView.within(error.place().path(), chapter.at()))
+            .filter(error -> SentenceView.within(error.location().path(), chapter.at()))
             .count();
     List<String> notes = new ArrayList<>();
     countPhrase(changed, "sentence changed", "sentences changed").ifPresent(notes::add);
@@ -136,7 +136,7 @@ public record ChaptersPage(
       for (PolicyStatement statement : clause.statements()) {
         String whole = statement.topic() + ": " + String.join(" ", statement.lines().toList());
         if (ChapterPage.containsAllWords(
-            chapter.title() + " " + whole + " " + clause.rule().says(), wanted)) {
+            chapter.title() + " " + whole + " " + clause.rule().text(), wanted)) {
           hits.add(
               new SearchHit(whole, draft.sectionUrl(statement.at(), clause.rule().id().value())));
         }
@@ -144,7 +144,8 @@ public record ChaptersPage(
     }
     List<SearchHit> direct =
         hits.stream()
-            .filter(hit -> ChapterPage.containsAllWords(chapter.title() + " " + hit.says(), wanted))
+            .filter(
+                hit -> ChapterPage.containsAllWords(chapter.title() + " " + hit.message(), wanted))
             .toList();
     return direct.isEmpty() ? hits : direct;
   }

@@ -85,7 +85,7 @@ public class CopyReviewTypeController extends AbstractController {
               .map(
                   policyFieldError ->
                       FieldError.input(
-                          PolicyFieldView.id(policyFieldError.name()), policyFieldError.says()))
+                          PolicyFieldView.id(policyFieldError.name()), policyFieldError.message()))
               .toList());
     }
     ReviewCopy.Added copy =
@@ -123,7 +123,7 @@ public class CopyReviewTypeController extends AbstractController {
             errors.stream()
                 .map(
                     fieldError ->
-                        new PolicyFieldError(fieldError.control(), fieldError.reason().says()))
+                        new PolicyFieldError(fieldError.control(), fieldError.reason().message()))
                 .toList());
     CopyPage page =
         new CopyPage(

@@ -70,7 +70,7 @@ public class DraftChecksController extends AbstractController {
 
   /** Returns what blocks the draft from being sent, apart from errors in its text. */
   private List<Link> blockers(OpenDraft draft) {
-    TenantUser user = draft.caller().who();
+    TenantUser user = draft.caller().user();
     List<Link> blockers = new ArrayList<>();
     if (versionService.changesNothing(user, draft.draft())) {
       blockers.add(
@@ -80,7 +80,7 @@ public class DraftChecksController extends AbstractController {
     List<VersionView> versions = versionService.all(user);
     versions.stream()
         .filter(versionView -> versionView.version() == draft.draft().base())
-        .filter(versionView -> versionView.stands() == VersionView.Status.REPLACED)
+        .filter(versionView -> versionView.status() == VersionView.Status.REPLACED)
         .forEach(
             versionView ->
                 blockers.add(
@@ -90,7 +90,7 @@ public class DraftChecksController extends AbstractController {
                             + ", which this draft is based on, is no longer in force. Update the draft.",
                         draft.url())));
     versions.stream()
-        .filter(versionView -> versionView.stands() == VersionView.Status.WAITS)
+        .filter(versionView -> versionView.status() == VersionView.Status.WAITS)
         .forEach(
             versionView ->
                 blockers.add(
@@ -106,9 +106,9 @@ public class DraftChecksController extends AbstractController {
       int status,
       OpenDraft draft,
       FormData formData,
-      Map<String, String> wrong,
+      Map<String, String> problems,
       List<FieldError> others) {
-    DraftReviewer.View review = reviewer.view(draft, formData, wrong);
+    DraftReviewer.View review = reviewer.view(draft, formData, problems);
     List<FieldError> errors =
         Stream.concat(others.stream(), QuestionView.errors(review.questions()).stream()).toList();
     List<Link> blockers = blockers(draft);

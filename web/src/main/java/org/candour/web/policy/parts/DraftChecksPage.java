@@ -25,7 +25,7 @@ public record DraftChecksPage(
     ErrorSummary errors) {
 
   /** One problem, with a link to where it can be fixed. */
-  public record ProblemView(String where, String says, String fix, String href) {}
+  public record ProblemView(String where, String message, String fix, String href) {}
 
   static DraftChecksPage of(
       OpenDraft draft, List<Link> blockers, DraftReviewer.View review, ErrorSummary errors) {
@@ -46,14 +46,14 @@ public record DraftChecksPage(
 
   private static ProblemView errors(
       OpenDraft draft, FormErrorFormatter formatter, FrameworkError error) {
-    String at = error.place().path();
+    String at = error.location().path();
     String where = draft.read().text().map(policy -> policy.breadcrumb(at)).orElse("");
     return new ProblemView(
-        where.isEmpty() ? "Line " + error.place().line() + " of the text" : where,
+        where.isEmpty() ? "Line " + error.location().line() + " of the text" : where,
         formatter.message(error),
         formatter.suggestedFix(error),
         draft.read().text().isEmpty() || at.isEmpty()
-            ? draft.url() + "/text#line-" + error.place().line()
+            ? draft.url() + "/text#line-" + error.location().line()
             : draft.sectionUrl(EditTarget.pathToFix(error), ""));
   }
 }

@@ -60,7 +60,7 @@ public class DraftLoader {
     if (!caller.inBusinessUnit()) {
       throw new NotFoundException();
     }
-    DraftView draft = draftService.open(caller.who()).orElseThrow(none);
+    DraftView draft = draftService.open(caller.user()).orElseThrow(none);
     return new OpenDraft(
         caller, draft, read(caller, draft.policy().text()), read(caller, base(caller, draft)));
   }
@@ -68,12 +68,12 @@ public class DraftLoader {
   /** Parses a policy text for this partnership as of today. */
   public ParsedDraft read(Caller caller, String yaml) {
     UploadContext upload =
-        UploadContext.to(caller.who().partnership(), LondonTime.dayOf(clock.instant()));
+        UploadContext.to(caller.user().partnership(), LondonTime.dayOf(clock.instant()));
     return ParsedDraft.of(yaml, upload);
   }
 
   private String base(Caller caller, DraftView draft) {
-    return partnershipService.frameworks(caller.who()).stream()
+    return partnershipService.frameworks(caller.user()).stream()
         .filter(storedFramework -> storedFramework.version() == draft.base())
         .map(StoredFramework::text)
         .map(text -> text.utf8())

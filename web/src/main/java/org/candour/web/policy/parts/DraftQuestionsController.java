@@ -77,11 +77,11 @@ public class DraftQuestionsController extends AbstractController {
       int status,
       OpenDraft draft,
       FormData formData,
-      Map<String, String> wrong,
+      Map<String, String> problems,
       List<FieldError> others) {
     RaisedQuestions raised = RaisedQuestions.of(draft, formData);
     List<QuestionView> questions =
-        QuestionView.all(draft, questions(draft, raised).all(), formData, wrong);
+        QuestionView.all(draft, questions(draft, raised).all(), formData, problems);
     List<FieldError> errors =
         Stream.concat(others.stream(), QuestionView.errors(questions).stream()).toList();
     return pages.show(

@@ -62,7 +62,7 @@ public class DraftReviewer {
     Optional<DraftReview> review = review(draft, DraftExamplePlayer.PAGE_TIMEOUT);
     Optional<LiveCaseEffects> effects =
         dryRunService.preview(
-            draft.caller().who(),
+            draft.caller().user(),
             DryRunService.draft(draft.draft().draft().id()),
             ByteString.utf8(draft.draft().policy().text()));
     DraftQuestions questions =
@@ -106,7 +106,7 @@ public class DraftReviewer {
 
   private Optional<DraftReview> review(OpenDraft draft, Duration timeout) {
     PolicyText policy = draft.draft().policy();
-    LocalDate since = versionService.firstEffectiveDate(draft.caller().who());
+    LocalDate since = versionService.firstEffectiveDate(draft.caller().user());
     return DraftComparison.of(draft.base(), draft.read())
         .flatMap(
             comparison ->

@@ -45,7 +45,7 @@ public class DraftSaver {
   /** Returns the draft's texts at a revision. */
   PolicyText policy(OpenDraft draft, int seen) {
     return draftService
-        .text(draft.caller().who(), draft.draft().draft().id(), seen)
+        .text(draft.caller().user(), draft.draft().draft().id(), seen)
         .orElseThrow(NotFoundException::new);
   }
 
@@ -128,7 +128,7 @@ public class DraftSaver {
       BiFunction<Integer, List<FieldError>, Response> again) {
     Outcome<DraftView> outcome =
         draftService.execute(
-            draft.caller().who(),
+            draft.caller().user(),
             new PolicyDraftCommand.ReviseDraft(
                 draft.draft().draft().id(),
                 baseRevision(draft, formData),
@@ -166,7 +166,7 @@ public class DraftSaver {
                     + " Your entries are still in the form. Save to replace their change, or leave"
                     + " this page to keep it.")
         .distinct()
-        .map(says -> FieldError.input("", says))
+        .map(message -> FieldError.input("", message))
         .toList();
   }
 
@@ -189,7 +189,7 @@ public class DraftSaver {
         return view.revisions().stream()
             .filter(revisionRow -> revisionRow.revision() == at)
             .findFirst()
-            .filter(revisionRow -> !revisionRow.by().equals(draft.caller().who().person()))
+            .filter(revisionRow -> !revisionRow.by().equals(draft.caller().user().person()))
             .map(view::name)
             .orElse("You, in another window,");
       }

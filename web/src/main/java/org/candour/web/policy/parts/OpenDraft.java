@@ -63,13 +63,13 @@ public record OpenDraft(Caller caller, DraftView draft, ParsedDraft read, Parsed
   }
 
   static String url(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "policy", "draft");
+    return Urls.of("p", caller.user().partnership().value(), "policy", "draft");
   }
 
   /** Returns the URL of a version awaiting approval. */
   String proposalUrl(int version) {
     return Urls.of(
-        "p", caller.who().partnership().value(), "policy", "proposals", Integer.toString(version));
+        "p", caller.user().partnership().value(), "policy", "proposals", Integer.toString(version));
   }
 
   public String chaptersUrl() {

@@ -84,7 +84,7 @@ public class OrganisationMergeController extends AbstractController {
             Map.of(),
             formData,
             errors.stream()
-                .map(error -> new PolicyFieldError(error.control(), error.reason().says()))
+                .map(error -> new PolicyFieldError(error.control(), error.reason().message()))
                 .toList());
     return pages.show(
         status,

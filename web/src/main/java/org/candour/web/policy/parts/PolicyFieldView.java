@@ -110,7 +110,7 @@ public record PolicyFieldView(
           branches(field),
           errors.stream()
               .filter(policyFieldError -> policyFieldError.name().equals(id(field.name())))
-              .map(PolicyFieldError::says)
+              .map(PolicyFieldError::message)
               .findFirst()
               .orElse(""));
     }
@@ -137,14 +137,14 @@ public record PolicyFieldView(
               0,
               new PolicyFormOption(
                   chosen,
-                  chosen.equals("as it is") ? "Keep the current setting" : words(chosen),
+                  chosen.equals("as it is") ? "Keep the current setting" : displayText(chosen),
                   ""));
         }
       }
       return picks;
     }
 
-    private String words(String written) {
+    private String displayText(String written) {
       return draft.read().text().orElseThrow().lexicon().withDisplayNames(written);
     }
 
@@ -153,8 +153,8 @@ public record PolicyFieldView(
         case NAME, NAMES ->
             draft.read().text().orElseThrow().lexicon().options(field.names(), at, part);
         case STEPS -> draft.read().text().orElseThrow().lexicon().stepsWithAnswers(at, part);
-        case WORDS -> words(field);
-        case WORD -> withNotStated(field, words(field));
+        case WORDS -> displayText(field);
+        case WORD -> withNotStated(field, displayText(field));
         case YES_NO ->
             withNotStated(
                 field,
@@ -164,7 +164,7 @@ public record PolicyFieldView(
       };
     }
 
-    private static List<PolicyFormOption> words(FormField field) {
+    private static List<PolicyFormOption> displayText(FormField field) {
       return field.words().stream()
           .map(word -> new PolicyFormOption(word, capitalise(word), ""))
           .toList();

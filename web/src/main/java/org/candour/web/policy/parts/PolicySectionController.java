@@ -169,7 +169,7 @@ public class PolicySectionController extends AbstractController {
         .map(
             policyFieldError ->
                 FieldError.input(
-                    PolicyFieldView.id(policyFieldError.name()), policyFieldError.says()))
+                    PolicyFieldView.id(policyFieldError.name()), policyFieldError.message()))
         .toList();
   }
 

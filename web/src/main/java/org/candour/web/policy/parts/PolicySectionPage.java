@@ -55,7 +55,7 @@ public record PolicySectionPage(
    */
   public record RuleFields(
       String id,
-      String says,
+      String message,
       String section,
       String assumed,
       boolean needed,

@@ -167,7 +167,7 @@ record PolicySectionPageFactory(
         errors.stream()
             .map(
                 fieldError ->
-                    new PolicyFieldError(fieldError.control(), fieldError.reason().says()))
+                    new PolicyFieldError(fieldError.control(), fieldError.reason().message()))
             .toList());
   }
 

@@ -112,16 +112,16 @@ public class SectionRemovalController extends AbstractController {
 
   private static Link referenceLink(OpenDraft draft, FrameworkError error) {
     String where =
-        draft.read().text().map(policy -> policy.breadcrumb(error.place().path())).orElse("");
+        draft.read().text().map(policy -> policy.breadcrumb(error.location().path())).orElse("");
     return Link.to(
         where.isEmpty() ? draft.plainChecks().message(error) : where,
-        draft.sectionUrl(error.place().path(), ""));
+        draft.sectionUrl(error.location().path(), ""));
   }
 
   private List<Link> meetings(OpenDraft draft, String at) {
     return AffectedMeetings.links(
         draft.caller(),
-        listService.meetings(draft.caller().who()),
+        listService.meetings(draft.caller().user()),
         now(),
         (body, day) -> at.equals("bodies." + body));
   }
@@ -136,8 +136,8 @@ public class SectionRemovalController extends AbstractController {
         OWNERS.get(kind).stream()
             .map(code -> code + id)
             .collect(java.util.stream.Collectors.toSet());
-    String cases = Urls.of("p", draft.caller().who().partnership().value(), "cases") + "/";
-    return listService.owedBy(draft.caller().who(), codes).stream()
+    String cases = Urls.of("p", draft.caller().user().partnership().value(), "cases") + "/";
+    return listService.owedBy(draft.caller().user(), codes).stream()
         .filter(row -> !row.reference().isEmpty())
         .map(
             row ->
@@ -150,7 +150,7 @@ public class SectionRemovalController extends AbstractController {
 
   private Stream<Link> casesAtStep(OpenDraft draft, String at) {
     String step = EditablePolicy.lastSegment(at);
-    String partnershipId = draft.caller().who().partnership().value();
+    String partnershipId = draft.caller().user().partnership().value();
     return draft.base().framework().stream()
         .flatMap(framework -> framework.pathways().stream())
         .filter(
@@ -158,7 +158,7 @@ public class SectionRemovalController extends AbstractController {
                 review.step(step).isPresent()
                     && at.equals(PathwayGraph.stepsPath(review) + "." + step))
         .flatMap(
-            review -> listService.tasksAtStep(draft.caller().who(), review.id(), step).stream())
+            review -> listService.tasksAtStep(draft.caller().user(), review.id(), step).stream())
         .map(
             task ->
                 Link.to(

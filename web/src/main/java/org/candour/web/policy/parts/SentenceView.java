@@ -22,7 +22,7 @@ import org.candour.domain.rule.RuleDescription;
  */
 public record SentenceView(
     String topic,
-    String says,
+    String message,
     List<RuleDescription> parts,
     boolean silent,
     String change,
@@ -48,11 +48,11 @@ public record SentenceView(
             .filter(
                 changed ->
                     changed.topic().equals(policyStatement.topic()) && !changed.is().isEmpty())
-            .filter(changed -> changed.is().get(0).equals(policyStatement.says()))
+            .filter(changed -> changed.is().get(0).equals(policyStatement.message()))
             .findFirst();
     return new SentenceView(
         topic,
-        policyStatement.says(),
+        policyStatement.message(),
         policyStatement.parts(),
         policyStatement.silent(),
         target.hasForm() ? draft.sectionUrl(policyStatement.at(), rule) : "",
@@ -70,7 +70,7 @@ public record SentenceView(
       OpenDraft draft, PolicyStatement policyStatement, List<FrameworkError> defects) {
     List<String> errors = new ArrayList<>();
     for (FrameworkError error : defects) {
-      if (within(error.place().path(), policyStatement.at())) {
+      if (within(error.location().path(), policyStatement.at())) {
         errors.add(draft.plainChecks().line(error));
       }
     }

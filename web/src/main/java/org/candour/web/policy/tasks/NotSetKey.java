@@ -47,7 +47,7 @@ final class NotSetKey {
     String path = statement.at();
     Wording wording =
         BY_SETTING.getOrDefault(
-            path.substring(path.lastIndexOf('.') + 1), new Wording("", statement.says()));
+            path.substring(path.lastIndexOf('.') + 1), new Wording("", statement.message()));
     boolean named = wording.topic().isEmpty() || path.matches("bodies\\.[^.]+\\.business\\..*");
     return SetupTaskState.sentenceHash(
         title(chapter) + ": " + (named ? statement.topic() : wording.topic()), wording.text());

@@ -29,15 +29,16 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
    */
   public record Question(
       String about,
-      String says,
+      String message,
       String place,
       String at,
       String by,
       String rule,
       ByteString sentence) {
-    static Question of(String about, String says, String place, String at, String by, String rule) {
+    static Question of(
+        String about, String message, String place, String at, String by, String rule) {
       return new Question(
-          about, says, place, at, by, rule, SetupTaskState.sentenceHash(about, says));
+          about, message, place, at, by, rule, SetupTaskState.sentenceHash(about, message));
     }
 
     /** Returns the hash in hexadecimal, for use in a form. */
@@ -85,7 +86,7 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
             policyStatement ->
                 new Question(
                     chapter.title() + ": " + policyStatement.topic(),
-                    policyStatement.says(),
+                    policyStatement.message(),
                     "#" + chapter.id(),
                     policyStatement.at(),
                     clause.rule().id().value(),
@@ -95,7 +96,7 @@ public record OpenQuestions(List<Question> notSet, List<Question> readings) {
 
   private static Question interpretationQuestion(PlainPolicy policy, Rule rule) {
     return Question.of(
-        rule.says(),
+        rule.text(),
         rule.assumed().orElse(""),
         RuleLink.to(rule.id().value()),
         policy

@@ -35,21 +35,21 @@ public class SetupProgressLoader {
   @Inject SandboxService sandboxes;
 
   SetupProgress load(Caller caller, SetupTaskState state) {
-    List<VersionView> versions = versionService.all(caller.who());
+    List<VersionView> versions = versionService.all(caller.user());
     Optional<DraftView> draft =
         draftService
-            .open(caller.who())
-            .filter(open -> !versionService.changesNothing(caller.who(), open));
+            .open(caller.user())
+            .filter(open -> !versionService.changesNothing(caller.user(), open));
     List<PolicyText> texts =
         Stream.concat(
                 draft.map(DraftView::policy).stream(),
                 versions.stream().flatMap(version -> version.policy().stream()))
             .toList();
-    PeopleView people = peopleService.view(caller.who(), Optional.empty()).orElseThrow();
+    PeopleView people = peopleService.view(caller.user(), Optional.empty()).orElseThrow();
     Set<String> unit = caller.framework().businessUnitPosts();
     List<AppointmentStatus> appointments = people.roster().held();
     return new SetupProgress(
-        Urls.of("p", caller.who().partnership().value()),
+        Urls.of("p", caller.user().partnership().value()),
         read(caller, texts.get(texts.size() - 1)).orElse(caller.framework()),
         texts.stream()
             .flatMap(text -> read(caller, text).stream())
@@ -58,7 +58,7 @@ public class SetupProgressLoader {
         approval(versions, draft.isPresent()),
         approver(caller, draft, appointments),
         appointments.stream().anyMatch(status -> !holdsOneOf(status, unit)),
-        sandboxes.of(caller.who().partnership()).isPresent(),
+        sandboxes.of(caller.user().partnership()).isPresent(),
         state.acceptedUnchanged());
   }
 
@@ -70,7 +70,7 @@ public class SetupProgressLoader {
     List<VersionView.Status> own =
         versions.stream()
             .filter(version -> version.proposed().isPresent())
-            .map(VersionView::stands)
+            .map(VersionView::status)
             .toList();
     if (own.contains(VersionView.Status.IN_FORCE) || own.contains(VersionView.Status.SCHEDULED)) {
       return Status.COMPLETED;
@@ -83,9 +83,9 @@ public class SetupProgressLoader {
 
   private Status approver(
       Caller caller, Optional<DraftView> draft, List<AppointmentStatus> appointments) {
-    Set<PersonId> authors = new HashSet<>(Set.of(caller.who().person()));
+    Set<PersonId> authors = new HashSet<>(Set.of(caller.user().person()));
     draft.ifPresent(open -> open.revisions().forEach(revision -> authors.add(revision.by())));
-    if (!versionService.approvers(caller.who(), authors).isEmpty()) {
+    if (!versionService.approvers(caller.user(), authors).isEmpty()) {
       return Status.COMPLETED;
     }
     Framework current = caller.framework();

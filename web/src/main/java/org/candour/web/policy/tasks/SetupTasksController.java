@@ -79,7 +79,7 @@ public class SetupTasksController extends AbstractController {
     if (question.filter(otherQuestion -> !otherQuestion.rule().isEmpty()).isPresent()) {
       return OutcomePage.of(
           versionService.execute(
-              caller.who(),
+              caller.user(),
               new PolicyVersionCommand.ConfirmReading(question.get().rule()),
               CommandOptionFields.options(formData)),
           view -> PageResponses.redirectTo(url(), FlashMessage.READING_CONFIRMED),
@@ -97,7 +97,7 @@ public class SetupTasksController extends AbstractController {
                     .map(SetupProgress.Part::hash)
                     .filter(hash -> formData.is("question", hash.hex()))
                     .findFirst())
-        .ifPresent(hash -> setupTaskService.dismiss(caller.who(), hash));
+        .ifPresent(hash -> setupTaskService.dismiss(caller.user(), hash));
     return PageResponses.redirectTo(url(), FlashMessage.LEFT_AS_IS);
   }
 
@@ -110,6 +110,6 @@ public class SetupTasksController extends AbstractController {
   }
 
   private SetupTaskState state(Caller caller) {
-    return setupTaskService.of(caller.who()).orElseThrow(NotFoundException::new);
+    return setupTaskService.of(caller.user()).orElseThrow(NotFoundException::new);
   }
 }

@@ -31,7 +31,7 @@ public class RefusalsController extends AbstractController {
     Caller caller = caller();
     ListRows.Page<RefusedCommandView> refused =
         auditTrailService
-            .refusals(caller.who(), Math.max(1, page))
+            .refusals(caller.user(), Math.max(1, page))
             .orElseThrow(NotFoundException::new);
     return pages.show(
         "audittrail/refusals.vm",

@@ -27,7 +27,7 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
       String when, String name, String wanted, List<Link> where, List<ReasonView> reasons) {}
 
   static RefusalsPage of(ListRows.Page<RefusedCommandView> page, Caller caller) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     return new RefusalsPage(
         page.rows().stream().map(view -> row(view, base)).toList(),
         Pager.of(page, base + "/refusals?page="));
@@ -39,7 +39,7 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
             .map(r -> Link.to("Case " + r, base + Urls.of("cases", r)))
             .or(() -> view.meeting().map(m -> meeting(m, base)));
     return new Row(
-        new AtInstant(view.at()).words(),
+        new AtInstant(view.at()).displayText(),
         view.name(),
         view.wanted(),
         where.stream().toList(),
@@ -48,7 +48,7 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
 
   private static Link meeting(ListRows.MeetingRow meeting, String base) {
     return Link.to(
-        meeting.bodyName() + ", " + meeting.startsAt().words(),
+        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
         base + Urls.of("meetings", meeting.body(), meeting.meeting()));
   }
 
@@ -67,13 +67,13 @@ public record RefusalsPage(List<Row> rows, Pager pager) {
       return rule.stated().map(ReasonView::of).orElseGet(() -> plain(rule.id()));
     }
     return plain(
-        rule.stated().map(stated -> stated.says() + " ").orElse("")
+        rule.stated().map(stated -> stated.text() + " ").orElse("")
             + "Rule "
             + rule.id()
             + " of an earlier policy.");
   }
 
-  private static ReasonView plain(String says) {
-    return new ReasonView(says, "", "", "", "");
+  private static ReasonView plain(String message) {
+    return new ReasonView(message, "", "", "", "");
   }
 }

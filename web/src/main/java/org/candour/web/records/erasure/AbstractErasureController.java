@@ -65,7 +65,7 @@ public abstract class AbstractErasureController<V> extends AbstractController {
         next.status(),
         next.template(),
         layout(view).failing(!next.errors().isEmpty()),
-        form.page(next, command -> erasureService.preview(caller(view).who(), scope(), command)));
+        form.page(next, command -> erasureService.preview(caller(view).user(), scope(), command)));
   }
 
   /** Loads the record, or responds with 404 if the user may not see it. */

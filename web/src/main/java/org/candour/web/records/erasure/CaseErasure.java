@@ -29,9 +29,9 @@ record CaseErasure(CaseView view, Caller caller) {
    * Returns the form, or empty if the entry does not exist or has nothing that the caller may
    * erase.
    */
-  Optional<ErasureForm> form(long place, FormData formData) {
+  Optional<ErasureForm> form(long sequence, FormData formData) {
     return view.history().stream()
-        .filter(e -> e.place() == place)
+        .filter(e -> e.sequence() == sequence)
         .filter(e -> EntryErasurePolicy.canErase(caller, e))
         .map(e -> new ErasureForm(erasureContext(e), all(e), formData))
         .findFirst();
@@ -41,29 +41,29 @@ record CaseErasure(CaseView view, Caller caller) {
     String base = CaseHeader.url(caller, view.reference());
     return new ErasureForm.Subject(
         CaseHeader.name(view),
-        entry.place(),
-        view.words().title(entry),
-        "Entry " + entry.place() + ", " + entry.metadata().happened().words(),
+        entry.sequence(),
+        view.formatter().title(entry),
+        "Entry " + entry.sequence() + ", " + entry.metadata().happened().displayText(),
         "The answer will be treated as not known. Deadlines counted from it may be"
             + " removed, but decisions will not change.",
         "If an answer is wrong, correct it instead.",
-        base + Urls.of("history", Long.toString(entry.place()), "erase"),
+        base + Urls.of("history", Long.toString(entry.sequence()), "erase"),
         base + "/history",
         view.tag());
   }
 
   private Stream<Answer> answers(JournalEntry of) {
-    return view.words().fields(of).stream()
-        .filter(f -> EntryErasurePolicy.isErasable(of.what().answers().get(f.id())))
+    return view.formatter().fields(of).stream()
+        .filter(f -> EntryErasurePolicy.isErasable(of.event().answers().get(f.id())))
         .filter(f -> !f.id().equals(AttachedFile.HASH)) // The hash is erased with its file.
         .map(
             f ->
                 new Answer(
-                    of.place(),
+                    of.sequence(),
                     f.id(),
                     f.label(),
                     AnswerLine.format(
-                        f, of.what().answers().getOrDefault(f.id(), new Value.Nil()))));
+                        f, of.event().answers().getOrDefault(f.id(), new Value.Nil()))));
   }
 
   private List<Answer> all(JournalEntry entry) {
@@ -71,7 +71,7 @@ record CaseErasure(CaseView view, Caller caller) {
     Set<String> fields = here.stream().map(Answer::field).collect(Collectors.toSet());
     Stream<Answer> elsewhere =
         view.history().stream()
-            .filter(e -> e.place() != entry.place())
+            .filter(e -> e.sequence() != entry.sequence())
             .flatMap(this::answers)
             .filter(a -> fields.contains(a.field()) && !ENTRY_SPECIFIC_FIELDS.contains(a.field()));
     return Stream.concat(here.stream(), elsewhere).toList();

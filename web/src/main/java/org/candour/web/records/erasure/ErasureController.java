@@ -30,7 +30,7 @@ public class ErasureController extends AbstractErasureController<CaseView> {
   @Inject CaseService caseService;
 
   @PathParam("place")
-  long place;
+  long sequence;
 
   @Override
   protected CaseView open() {
@@ -54,13 +54,13 @@ public class ErasureController extends AbstractErasureController<CaseView> {
 
   @Override
   protected Outcome<?> erase(CaseView view, ErasureCommand.Erase command, CommandOptions options) {
-    return caseService.execute(view.caller().who(), reference, command, options);
+    return caseService.execute(view.caller().user(), reference, command, options);
   }
 
   @Override
   protected ErasureForm buildForm(CaseView view, FormData formData) {
     return new CaseErasure(view, view.caller())
-        .form(place, formData)
+        .form(sequence, formData)
         .orElseThrow(NotFoundException::new);
   }
 
@@ -68,11 +68,12 @@ public class ErasureController extends AbstractErasureController<CaseView> {
   @Override
   protected Response firstPage(CaseView view) {
     return new CaseErasure(view, view.caller())
-        .form(place, FormData.empty())
+        .form(sequence, FormData.empty())
         .map(form -> show(NextPage.first(), view, form))
         .orElseGet(
             () ->
-                new StoredDataForm(erasureService, pages, view.caller(), scope()).showEntry(place));
+                new StoredDataForm(erasureService, pages, view.caller(), scope())
+                    .showEntry(sequence));
   }
 
   /** Reloads the case, so that the form carries its current version. */

@@ -35,7 +35,7 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
    * Describes what the answers are erased from.
    *
    * @param caption the name of the case, the body or the people register
-   * @param place the sequence number of the entry from which the user started
+   * @param sequence the sequence number of the entry from which the user started
    * @param entry that entry's title
    * @param when its number and when it happened
    * @param consequence what changes once an answer is erased
@@ -44,7 +44,7 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
    */
   public record Subject(
       String caption,
-      long place,
+      long sequence,
       String entry,
       String when,
       String consequence,
@@ -54,9 +54,9 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
       String tag) {}
 
   /** An erasable answer. */
-  public record Answer(long place, String field, String label, String words) {
+  public record Answer(long sequence, String field, String label, String text) {
     String id() {
-      return place + "." + field;
+      return sequence + "." + field;
     }
   }
 
@@ -83,11 +83,11 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
 
   /** Returns the page to show next, or empty if the erasure should now be executed. */
   public Optional<NextPage> next() {
-    List<FieldError> wrong = errors();
-    FormStage stage = FormStage.of(submitted, wrong);
+    List<FieldError> errors = errors();
+    FormStage stage = FormStage.of(submitted, errors);
     if (stage != FormStage.SEND) {
       String template = stage == FormStage.CHECK ? CHECK : CHOOSE;
-      return Optional.of(new NextPage(wrong.isEmpty() ? OK : UNPROCESSABLE, template, wrong));
+      return Optional.of(new NextPage(errors.isEmpty() ? OK : UNPROCESSABLE, template, errors));
     }
     List<FieldError> unsure = confirmationErrors();
     return unsure.isEmpty()
@@ -103,7 +103,7 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
   /** As a page shows it. Only the confirmation page asks for the preview. */
   public ErasurePage page(
       NextPage next, Function<ErasureCommand.Erase, Optional<ErasureImpact>> preview) {
-    List<FieldError> wrong = next.errors();
+    List<FieldError> errors = next.errors();
     ImpactSummary impact =
         next.template().equals(CHECK)
             ? ImpactSummary.of(preview.apply(command()).orElseThrow(NotFoundException::new))
@@ -113,24 +113,24 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
         subject,
         picks(chosen, true),
         picks(chosen, false),
-        chosen().stream().map(a -> new AnswerLine(label(a), a.words())).toList(),
+        chosen().stream().map(a -> new AnswerLine(label(a), a.text())).toList(),
         impact,
         submitted.text(REASON),
         submitted.carried().stream().filter(c -> !c.name().equals(SURE)).toList(),
-        CommandOptionFields.of(submitted, false, subject.tag(), wrong),
-        ErrorSummary.of(wrong));
+        CommandOptionFields.of(submitted, false, subject.tag(), errors),
+        ErrorSummary.of(errors));
   }
 
   private List<ErasurePage.Pick> picks(Set<String> chosen, boolean here) {
     return all.stream()
-        .filter(a -> (a.place() == subject.place()) == here)
-        .map(a -> new ErasurePage.Pick(a.id(), label(a), a.words(), chosen.contains(a.id())))
+        .filter(a -> (a.sequence() == subject.sequence()) == here)
+        .map(a -> new ErasurePage.Pick(a.id(), label(a), a.text(), chosen.contains(a.id())))
         .toList();
   }
 
   private String label(Answer answer) {
     return answer.label()
-        + (answer.place() == subject.place() ? "" : ", in entry " + answer.place());
+        + (answer.sequence() == subject.sequence() ? "" : ", in entry " + answer.sequence());
   }
 
   private List<FieldError> errors() {
@@ -162,7 +162,9 @@ public record ErasureForm(Subject subject, List<Answer> all, FormData submitted)
 
   public ErasureCommand.Erase command() {
     return new ErasureCommand.Erase(
-        chosen().stream().map(a -> new ErasureCommand.Erase.Answer(a.place(), a.field())).toList(),
+        chosen().stream()
+            .map(a -> new ErasureCommand.Erase.Answer(a.sequence(), a.field()))
+            .toList(),
         submitted.text(REASON));
   }
 }

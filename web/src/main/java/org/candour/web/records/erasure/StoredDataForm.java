@@ -42,7 +42,7 @@ public record StoredDataForm(
   }
 
   private static String recordUrl(Caller caller, ErasureScope scope) {
-    String partnership = caller.who().partnership().value();
+    String partnership = caller.user().partnership().value();
     if (scope instanceof ErasureScope.Meeting meeting) {
       return Urls.of("p", partnership, "meetings", meeting.body(), meeting.meeting());
     }
@@ -56,10 +56,10 @@ public record StoredDataForm(
   }
 
   /** The form for one journal entry. */
-  Response showEntry(long place) {
+  Response showEntry(long sequence) {
     StoredData all = load();
     List<StoredData.Item> items =
-        all.items().stream().filter(item -> item.place().equals(Optional.of(place))).toList();
+        all.items().stream().filter(item -> item.sequence().equals(Optional.of(sequence))).toList();
     if (items.isEmpty()) {
       throw new NotFoundException();
     }
@@ -86,7 +86,7 @@ public record StoredDataForm(
     ErasureCommand.EraseItems command =
         new ErasureCommand.EraseItems(selected(form), form.text(REASON));
     return OutcomePage.of(
-        erasure.erase(caller.who(), scope, command, CommandOptionFields.options(form)),
+        erasure.erase(caller.user(), scope, command, CommandOptionFields.options(form)),
         remaining -> PageResponses.redirectTo(url(caller, scope), FlashMessage.ITEMS_ERASED),
         (status, reasons) ->
             choose(
@@ -119,7 +119,7 @@ public record StoredDataForm(
   }
 
   private StoredData load() {
-    return erasure.list(caller.who(), scope).orElseThrow(NotFoundException::new);
+    return erasure.list(caller.user(), scope).orElseThrow(NotFoundException::new);
   }
 
   private Response choose(
@@ -134,7 +134,7 @@ public record StoredDataForm(
   private Response confirm(int status, StoredData data, FormData form, List<FieldError> errors) {
     Set<String> selected = selected(form);
     ErasureImpact impact =
-        erasure.preview(caller.who(), scope, selected).orElseThrow(NotFoundException::new);
+        erasure.preview(caller.user(), scope, selected).orElseThrow(NotFoundException::new);
     StoredData chosen =
         new StoredData(
             data.title(),

@@ -33,11 +33,11 @@ public class RetentionListController extends AbstractController {
   public Response list(@QueryParam("done") @Nullable String done) {
     Caller caller = caller();
     RetentionView.Listed all =
-        retentionService.list(caller.who()).orElseThrow(NotFoundException::new);
+        retentionService.list(caller.user()).orElseThrow(NotFoundException::new);
     return pages.show(
         "retention/list.vm",
         Page.of(caller, MenuSection.CASES, RetentionListPage.TITLE)
             .withBanner(FlashMessage.textFor(done)),
-        RetentionListPage.of(all, historyService.countDueForDisposal(caller.who()), caller));
+        RetentionListPage.of(all, historyService.countDueForDisposal(caller.user()), caller));
   }
 }

@@ -46,7 +46,7 @@ public record RetentionListPage(
       String erased) {
 
     static RecordRow of(RetentionView.Row row, Caller caller) {
-      String partnership = caller.who().partnership().value();
+      String partnership = caller.user().partnership().value();
       if (row.of() instanceof RetainedRecordId.Person person) {
         String people = Urls.of("p", partnership, "people");
         String who = "?who=" + Urls.encode(person.subject());
@@ -64,20 +64,20 @@ public record RetentionListPage(
           row.title(),
           home,
           href,
-          words(row.until()),
+          displayText(row.until()),
           row.counted(),
           row.rule().map(ReasonView::of).orElse(new ReasonView("", "", "", "", "")),
-          words(row.held()),
-          words(row.erased()));
+          displayText(row.held()),
+          displayText(row.erased()));
     }
 
-    private static String words(Optional<LocalDate> day) {
+    private static String displayText(Optional<LocalDate> day) {
       return day.map(LondonTime::format).orElse("");
     }
   }
 
   static String url(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "retention");
+    return Urls.of("p", caller.user().partnership().value(), "retention");
   }
 
   static RetentionListPage of(RetentionView.Listed all, long pastReviews, Caller caller) {

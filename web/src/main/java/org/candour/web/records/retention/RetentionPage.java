@@ -45,7 +45,11 @@ public record RetentionPage(
     ErrorSummary errors) {
 
   static RetentionPage of(
-      RetentionView view, Caller caller, List<Link> hidden, String reason, List<FieldError> wrong) {
+      RetentionView view,
+      Caller caller,
+      List<Link> hidden,
+      String reason,
+      List<FieldError> errors) {
     return new RetentionPage(
         RetentionListPage.RecordRow.of(view.row(), caller),
         kind(view.row().of()),
@@ -61,7 +65,7 @@ public record RetentionPage(
         view.against().stream().anyMatch(refusal -> refusal.field().equals(Optional.of("releases")))
             ? Urls.of(
                 "p",
-                caller.who().partnership().value(),
+                caller.user().partnership().value(),
                 "cases",
                 view.row().of().subject(),
                 "publication")
@@ -70,7 +74,7 @@ public record RetentionPage(
         ReasonView.of(view.against()),
         reason,
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong));
+        ErrorSummary.of(errors));
   }
 
   private static ErasureScope scope(RetainedRecordId record) {

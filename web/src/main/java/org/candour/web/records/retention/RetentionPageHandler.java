@@ -41,9 +41,9 @@ record RetentionPageHandler(
   }
 
   private Response hold(FormData formData) {
-    List<FieldError> wrong = CommandOptionFields.checkLength(REASON, formData);
-    if (!wrong.isEmpty() || !formData.is("stage", "send")) {
-      return show(wrong.isEmpty() ? 200 : 422, FormStage.FORM, formData, wrong, "");
+    List<FieldError> errors = CommandOptionFields.checkLength(REASON, formData);
+    if (!errors.isEmpty() || !formData.is("stage", "send")) {
+      return show(errors.isEmpty() ? 200 : 422, FormStage.FORM, formData, errors, "");
     }
     boolean lifts = formData.is("do", "lift");
     String reason = formData.text(REASON);
@@ -77,7 +77,7 @@ record RetentionPageHandler(
     return OutcomePage.of(
         casework
             .retention()
-            .execute(caller.who(), of, command, CommandOptionFields.options(formData)),
+            .execute(caller.user(), of, command, CommandOptionFields.options(formData)),
         done,
         (status, reasons) ->
             show(
@@ -94,9 +94,9 @@ record RetentionPageHandler(
 
   /** Shows the page. The confirmation is offered only if the record can be erased. */
   private Response show(
-      int status, FormStage stage, FormData formData, List<FieldError> wrong, String done) {
+      int status, FormStage stage, FormData formData, List<FieldError> errors, String done) {
     RetentionView view =
-        casework.retention().view(caller.who(), of).orElseThrow(NotFoundException::new);
+        casework.retention().view(caller.user(), of).orElseThrow(NotFoundException::new);
     boolean checks = stage == FormStage.CHECK && view.against().isEmpty();
     return pages.show(
         status,
@@ -106,10 +106,10 @@ record RetentionPageHandler(
                 MenuSection.CASES,
                 checks ? "Permanently erase this record?" : "Retention period")
             .withBreadcrumbs(Link.to(RetentionListPage.TITLE, RetentionListPage.url(caller)))
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(done),
         RetentionPage.of(
-            view, caller, checks ? List.of() : hiddenEntries(), formData.text(REASON), wrong));
+            view, caller, checks ? List.of() : hiddenEntries(), formData.text(REASON), errors));
   }
 
   /** The history of a case cannot link to entries that it does not show. */
@@ -118,15 +118,18 @@ record RetentionPageHandler(
       return List.of();
     }
     String history =
-        Urls.of("p", caller.who().partnership().value(), "cases", record.reference(), "history");
-    return casework.erasure().list(caller.who(), new ErasureScope.Case(record.reference())).stream()
+        Urls.of("p", caller.user().partnership().value(), "cases", record.reference(), "history");
+    return casework
+        .erasure()
+        .list(caller.user(), new ErasureScope.Case(record.reference()))
+        .stream()
         .flatMap(data -> data.items().stream())
-        .filter(item -> item.hidden() && item.place().isPresent())
+        .filter(item -> item.hidden() && item.sequence().isPresent())
         .map(
             item ->
                 Link.to(
                     item.label() + ". " + item.detail(),
-                    history + "/" + item.place().orElseThrow() + "/erase"))
+                    history + "/" + item.sequence().orElseThrow() + "/erase"))
         .toList();
   }
 }

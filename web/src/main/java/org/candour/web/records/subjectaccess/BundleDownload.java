@@ -34,7 +34,7 @@ public class BundleDownload extends AbstractController {
   /** Where a user lands who signed in again after sending the form: back at the start. */
   @GET
   public Response start() {
-    if (!subjectAccessService.isAllowed(caller().who())) {
+    if (!subjectAccessService.isAllowed(caller().user())) {
       throw new NotFoundException();
     }
     return PageResponses.redirectTo(Urls.of("p", partnership, "subject-access"));
@@ -48,7 +48,7 @@ public class BundleDownload extends AbstractController {
     if (!CsrfCookie.ofThisService().isValid(request, fields.getFirst("csrf"))) {
       throw new jakarta.mvc.security.CsrfValidationException("invalid form token");
     }
-    TenantUser user = caller().who();
+    TenantUser user = caller().user();
     if (!subjectAccessService.isAllowed(user)) {
       throw new NotFoundException();
     }

@@ -56,7 +56,7 @@ public class SubjectAccessController extends AbstractController {
     }
     BundlePreview preview =
         subjectAccessService
-            .preview(caller.who(), form.selection())
+            .preview(caller.user(), form.selection())
             .orElseThrow(NotFoundException::new);
     List<FieldError> errors = form.redactionErrors();
     return step.equals("choose") || !errors.isEmpty()
@@ -82,7 +82,7 @@ public class SubjectAccessController extends AbstractController {
   private Response results(Caller caller, SubjectAccessForm form, List<FieldError> errors) {
     SubjectAccessResults results =
         subjectAccessService
-            .search(caller.who(), form.query(), form.page())
+            .search(caller.user(), form.query(), form.page())
             .orElseThrow(NotFoundException::new);
     ResultsPage page = ResultsPage.of(Urls.of("p", partnership), form, results, errors);
     return show(caller, "results", "Select what to include", errors, page);
@@ -99,7 +99,7 @@ public class SubjectAccessController extends AbstractController {
 
   private Caller businessUnit() {
     Caller caller = caller();
-    if (!subjectAccessService.isAllowed(caller.who())) {
+    if (!subjectAccessService.isAllowed(caller.user())) {
       throw new NotFoundException();
     }
     return caller;

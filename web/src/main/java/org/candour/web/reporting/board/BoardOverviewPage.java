@@ -28,7 +28,7 @@ public record BoardOverviewPage(
     String importHref) {
 
   public static BoardOverviewPage of(BoardOverview overview) {
-    String base = Urls.of("p", overview.caller().who().partnership().value());
+    String base = Urls.of("p", overview.caller().user().partnership().value());
     String query = "?year=" + overview.year().id();
     List<Link> actionLinks = new ArrayList<>();
     if (overview.openActions()) {

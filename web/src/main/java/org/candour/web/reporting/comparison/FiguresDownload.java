@@ -35,7 +35,7 @@ public class FiguresDownload extends AbstractController {
       @QueryParam("show") @DefaultValue("") String show) {
     return scrutiny
         .spreadsheet(
-            caller().who(),
+            caller().user(),
             ReportingPeriodChoice.of(received, LondonTime.dayOf(clock.instant())).period(),
             ScrutinyConcern.of(show))
         .map(DownloadResponses::workbook)

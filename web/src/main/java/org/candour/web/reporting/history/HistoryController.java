@@ -56,7 +56,7 @@ public class HistoryController extends AbstractController {
           HistoryListPage.subpage(caller, "Open imported actions"),
           OpenActionsPage.of(
               caller,
-              historyService.withOpenActions(caller.who()).orElseThrow(NotFoundException::new),
+              historyService.withOpenActions(caller.user()).orElseThrow(NotFoundException::new),
               LondonTime.dayOf(now())));
     }
     boolean onlyDue = disposal.equals("due");
@@ -99,7 +99,7 @@ public class HistoryController extends AbstractController {
     Optional<PastItem> item = item(review, form.text("pastItem"));
     return OutcomePage.of(
         historyService.remove(
-            caller.who(),
+            caller.user(),
             new HistoryCommand.RemoveHistory(id, item.map(PastItem::id), form.text("reason")),
             options(form)),
         removed ->
@@ -129,7 +129,7 @@ public class HistoryController extends AbstractController {
     int reviews = typed.matches("\\d{1,9}") ? Integer.parseInt(typed) : 0;
     return OutcomePage.of(
         historyService.removeAll(
-            caller.who(),
+            caller.user(),
             new HistoryCommand.RemoveAllHistory(reviews, form.text("reason")),
             options(form)),
         removed ->
@@ -168,11 +168,11 @@ public class HistoryController extends AbstractController {
   }
 
   private ListRows.Page<PastReviewView> reviews(Caller caller, boolean onlyDue, int page) {
-    return historyService.list(caller.who(), onlyDue, page).orElseThrow(NotFoundException::new);
+    return historyService.list(caller.user(), onlyDue, page).orElseThrow(NotFoundException::new);
   }
 
   private PastReviewView view(Caller caller, String id) {
-    return historyService.view(caller.who(), id).orElseThrow(NotFoundException::new);
+    return historyService.view(caller.user(), id).orElseThrow(NotFoundException::new);
   }
 
   private Caller businessUnit() {

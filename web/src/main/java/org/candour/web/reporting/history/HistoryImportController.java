@@ -67,7 +67,7 @@ public class HistoryImportController extends AbstractController {
     String title = "Import " + contents.noun();
     String list = HistoryListPage.url(caller);
     return new ImportFlow(
-        historyService.importer(caller.who(), contents).orElseThrow(NotFoundException::new),
+        historyService.importer(caller.user(), contents).orElseThrow(NotFoundException::new),
         new ImportPage.Wording(
             "",
             title,

@@ -61,7 +61,7 @@ public record HistoryListPage(
 
   /** Returns the URL of the list. */
   public static String url(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "history");
+    return Urls.of("p", caller.user().partnership().value(), "history");
   }
 
   /** Returns the layout of a page below the list. */

@@ -54,14 +54,14 @@ public class PeriodReportController extends AbstractController {
       return PageResponses.redirectTo(
           url(
               periodReportService
-                  .keyOf(caller.who(), reference)
+                  .keyOf(caller.user(), reference)
                   .orElseThrow(NotFoundException::new)));
     }
     return pages.show(
         "periodreports/list.vm",
         Page.of(caller, MenuSection.BUSINESS, "Reports")
             .withBreadcrumbs(Link.to("Business", Urls.of("p", partnership, "business"))),
-        ReportListPage.of(caller, periodReportService.list(caller.who())));
+        ReportListPage.of(caller, periodReportService.list(caller.user())));
   }
 
   @GET
@@ -212,7 +212,7 @@ public class PeriodReportController extends AbstractController {
     PeriodReportView.Section section = report.section(id).orElseThrow(NotFoundException::new);
     List<PeriodReportService.Author> authors =
         periodReportService.authors(
-            report.caller().who(), new ReportKey(report.type().id(), report.period().id()), id);
+            report.caller().user(), new ReportKey(report.type().id(), report.period().id()), id);
     return pages.show(
         status,
         "periodreports/section.vm",

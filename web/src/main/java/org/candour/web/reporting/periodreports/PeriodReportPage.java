@@ -59,7 +59,7 @@ public record PeriodReportPage(
   public record GapGroup(Link section, boolean blocksSending, List<String> gaps) {}
 
   public static PeriodReportPage of(PeriodReportView report, List<FieldError> errors) {
-    String base = Urls.of("p", report.caller().who().partnership().value());
+    String base = Urls.of("p", report.caller().user().partnership().value());
     boolean started = report.reference().isPresent();
     return new PeriodReportPage(
         report.title(),
@@ -138,7 +138,7 @@ public record PeriodReportPage(
   static String url(PeriodReportView report) {
     return Urls.of(
         "p",
-        report.caller().who().partnership().value(),
+        report.caller().user().partnership().value(),
         "reports",
         report.type().id(),
         report.period().id());

@@ -24,7 +24,7 @@ public record ReportListPage(List<Kind> kinds) {
       String href =
           Urls.of(
               "p",
-              caller.who().partnership().value(),
+              caller.user().partnership().value(),
               "reports",
               report.type().id(),
               report.period().id());

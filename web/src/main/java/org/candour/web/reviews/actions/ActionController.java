@@ -68,8 +68,8 @@ public class ActionController extends AbstractController {
     ActionView view = open();
     FormData formData = new FormData(form);
     ActionForm actionForm = new ActionForm(view.action().action(), formData);
-    List<FieldError> wrong = actionForm.validate();
-    return wrong.isEmpty()
+    List<FieldError> errors = actionForm.validate();
+    return errors.isEmpty()
         ? OutcomePage.of(
             execute(view, actionForm, CommandOptionFields.options(formData)),
             now -> PageResponses.redirectTo(url(view), FlashMessage.RECORDED),
@@ -80,7 +80,7 @@ public class ActionController extends AbstractController {
                     formData,
                     reasons.stream().map(ActionController::toFieldError).toList(),
                     null))
-        : show(422, view, formData, wrong, null);
+        : show(422, view, formData, errors, null);
   }
 
   @GET
@@ -116,10 +116,10 @@ public class ActionController extends AbstractController {
 
   private Outcome<?> execute(ActionView view, ActionForm form, CommandOptions options) {
     if (form.isReport()) {
-      return actionService.report(view.caller().who(), view.reference(), form.report(), options);
+      return actionService.report(view.caller().user(), view.reference(), form.report(), options);
     }
     CaseCommand command = form.command().orElseThrow(NotFoundException::new);
-    return caseService.execute(view.caller().who(), view.reference(), command, options);
+    return caseService.execute(view.caller().user(), view.reference(), command, options);
   }
 
   private static FieldError toFieldError(Reason reason) {
@@ -136,7 +136,7 @@ public class ActionController extends AbstractController {
   private static String url(ActionView view) {
     return Urls.of(
         "p",
-        view.caller().who().partnership().value(),
+        view.caller().user().partnership().value(),
         "cases",
         view.reference(),
         "actions",
@@ -147,21 +147,21 @@ public class ActionController extends AbstractController {
       int status,
       ActionView view,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       @Nullable String done) {
-    String list = Urls.of("p", view.caller().who().partnership().value(), "actions");
+    String list = Urls.of("p", view.caller().user().partnership().value(), "actions");
     List<AgencyRepresentatives> agencies =
         view.caller().inBusinessUnit()
-            ? accessService.contacts(view.caller().who(), view.reference())
+            ? accessService.contacts(view.caller().user(), view.reference())
             : List.of();
     return pages.show(
         status,
         "actions/action.vm",
         Page.of(view.caller(), MenuSection.ACTIONS, "Action " + view.number())
             .withBreadcrumbs(Link.to("Actions", list))
-            .failing(!wrong.isEmpty())
+            .failing(!errors.isEmpty())
             .withBanner(FlashMessage.textFor(done)),
-        ActionPage.of(view, url(view), agencies, formData, wrong, LondonTime.dayOf(now())));
+        ActionPage.of(view, url(view), agencies, formData, errors, LondonTime.dayOf(now())));
   }
 
   private ActionView open() {

@@ -39,19 +39,19 @@ record ActionForm(String action, FormData formData) {
   }
 
   List<FieldError> validate() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.checkLength(TEXT, formData));
-    wrong.addAll(CommandOptionFields.checkLength(REASON, formData));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.checkLength(TEXT, formData));
+    errors.addAll(CommandOptionFields.checkLength(REASON, formData));
     if (isReport() && progress().isEmpty()) {
-      wrong.add(FieldError.input(PROGRESS, "Select the progress made"));
+      errors.add(FieldError.input(PROGRESS, "Select the progress made"));
     }
     if (formData.is(DO, "change")) {
       DateInput day = DateInput.read(BY, formData);
-      day.errors().ifPresent(w -> wrong.add(FieldError.input(BY, "The due date " + w)));
+      day.errors().ifPresent(w -> errors.add(FieldError.input(BY, "The due date " + w)));
       if (day.when().isEmpty() && day.errors().isEmpty()) {
-        wrong.add(FieldError.input(BY, "Enter the due date"));
+        errors.add(FieldError.input(BY, "Enter the due date"));
       }
     }
-    return wrong;
+    return errors;
   }
 
   ActionReportCommand.ReportAction report() {

@@ -38,13 +38,13 @@ public record ActionLine(
   static ActionLine of(ActionView view, LocalDate today) {
     ActionStatus action = view.action();
     String base =
-        Urls.of("p", view.caller().who().partnership().value(), "cases", view.reference());
+        Urls.of("p", view.caller().user().partnership().value(), "cases", view.reference());
     return new ActionLine(
         "Action " + view.number(),
         base + Urls.of("actions", view.number()),
         view.reference(),
         view.inCase() ? base : "",
-        action.what().words(),
+        action.description().displayText(),
         view.whose(),
         LondonTime.format(action.by()),
         badge(view, today),
@@ -94,9 +94,9 @@ public record ActionLine(
 
   static Badge badge(State state, LocalDate by, LocalDate today) {
     if (!state.isOpen()) {
-      return new Badge(state.waits() ? Badge.Look.RISK : Badge.Look.DONE, state.words());
+      return new Badge(state.waits() ? Badge.Look.RISK : Badge.Look.DONE, state.displayText());
     }
     Badge due = Badge.due(LondonTime.endOf(by), LondonTime.startOf(today));
-    return state == State.UNDER_WAY ? new Badge(due.look(), "In progress. " + due.words()) : due;
+    return state == State.UNDER_WAY ? new Badge(due.look(), "In progress. " + due.text()) : due;
   }
 }

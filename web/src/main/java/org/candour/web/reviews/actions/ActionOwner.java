@@ -25,7 +25,7 @@ record ActionOwner(String agency, Optional<PersonId> person) {
 
   /** Encodes an owner as a form value. */
   static String code(String agency, Optional<PersonId> person) {
-    return agency + person.map(who -> "/" + who.value()).orElse("");
+    return agency + person.map(personId -> "/" + personId.value()).orElse("");
   }
 
   /** An option group: an agency and its people. */

@@ -21,7 +21,7 @@ import org.candour.web.common.form.Question.Pick;
  * View model of one action.
  *
  * @param came the origin of the action
- * @param said the reports and responses, newest first
+ * @param updates the reports and responses, newest first
  * @param progress the progress options; empty for users who cannot report on the action
  * @param accepts whether a report is waiting for the user to review it
  * @param reopens whether the user may reopen the action
@@ -33,7 +33,7 @@ public record ActionPage(
     ActionLine line,
     String action,
     String came,
-    List<Update> said,
+    List<Update> updates,
     List<Pick> progress,
     boolean accepts,
     boolean reopens,
@@ -64,11 +64,11 @@ public record ActionPage(
       String address,
       List<AgencyRepresentatives> agencies,
       FormData formData,
-      List<FieldError> wrong,
+      List<FieldError> errors,
       LocalDate today) {
     boolean manages = view.caller().inBusinessUnit() && !view.caller().closed();
     boolean open = view.action().state().isOpen();
-    List<Update> words = said(view);
+    List<Update> words = updates(view);
     ActionLine line = ActionLine.of(view, today);
     boolean changing = formData.is(ActionForm.DO, "change");
     return new ActionPage(
@@ -96,22 +96,22 @@ public record ActionPage(
                 + "/files?to="
                 + Urls.encode(view.action().review() + "/" + view.action().action()),
         UUID.randomUUID().toString(),
-        ErrorSummary.of(wrong),
+        ErrorSummary.of(errors),
         new Impact(
             view.action()
                 .impact()
                 .booking()
                 .flatMap(ActionImpact.Booking::method)
-                .map(Value::words)
+                .map(Value::displayText)
                 .orElse(""),
             view.action().impact().checks().stream()
                 .map(
                     check ->
                         new Update(
                             check.result().label(),
-                            check.when().words(),
+                            check.when().displayText(),
                             "",
-                            check.evidence().words()))
+                            check.evidence().displayText()))
                 .toList(),
             manages,
             view.action().state() == ActionStatus.State.ACCEPTED));
@@ -125,19 +125,19 @@ public record ActionPage(
         "");
   }
 
-  private static List<Update> said(ActionView view) {
+  private static List<Update> updates(ActionView view) {
     List<Update> all =
         new java.util.ArrayList<>(
-            view.action().said().stream()
+            view.action().updates().stream()
                 .map(
                     update ->
                         new Update(
                             update.came() == ActionStatus.State.AGREED
                                 ? "Accepted by the owner"
-                                : update.came().words(),
-                            update.when().words(),
+                                : update.came().displayText(),
+                            update.when().displayText(),
                             view.name(update.by()),
-                            update.text().map(text -> text.words()).orElse("")))
+                            update.text().map(text -> text.displayText()).orElse("")))
                 .toList());
     java.util.Collections.reverse(all);
     return all;

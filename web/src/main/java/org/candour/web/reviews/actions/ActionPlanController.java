@@ -57,11 +57,11 @@ public class ActionPlanController extends AbstractController {
             .withBanner(FlashMessage.textFor(done)),
         ActionPlanPage.of(
             view,
-            actionService.ofCase(view.caller().who(), reference),
+            actionService.ofCase(view.caller().user(), reference),
             view.assessment().plan().recommendations().isEmpty()
                 ? Map.of()
                 : learningService
-                    .view(view.caller().who(), reference)
+                    .view(view.caller().user(), reference)
                     .map(EarlierPanel::ofRecommendations)
                     .orElse(Map.of()),
             LondonTime.dayOf(now())));
@@ -85,13 +85,13 @@ public class ActionPlanController extends AbstractController {
     CaseView view = openAsBusinessUnit();
     FormData formData = new FormData(form);
     AddActionsForm addActionsForm = new AddActionsForm(formData);
-    List<FieldError> wrong = addActionsForm.errors();
-    if (!wrong.isEmpty()) {
-      return show(422, view, formData, wrong);
+    List<FieldError> errors = addActionsForm.errors();
+    if (!errors.isEmpty()) {
+      return show(422, view, formData, errors);
     }
     return OutcomePage.of(
         caseService.execute(
-            view.caller().who(),
+            view.caller().user(),
             reference,
             addActionsForm.command(),
             CommandOptionFields.options(formData)),
@@ -137,13 +137,16 @@ public class ActionPlanController extends AbstractController {
         .orElseThrow(NotFoundException::new);
   }
 
-  private Response show(int status, CaseView view, FormData formData, List<FieldError> wrong) {
+  private Response show(int status, CaseView view, FormData formData, List<FieldError> errors) {
     return pages.show(
         status,
         "actions/add.vm",
-        CaseHeader.subpage(view, "Add recommendations and actions").failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, "Add recommendations and actions").failing(!errors.isEmpty()),
         AddActionsPage.of(
-            view, accessService.contacts(view.caller().who(), view.reference()), formData, wrong));
+            view,
+            accessService.contacts(view.caller().user(), view.reference()),
+            formData,
+            errors));
   }
 
   /**

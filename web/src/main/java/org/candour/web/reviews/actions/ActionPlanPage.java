@@ -61,8 +61,8 @@ public record ActionPlanPage(
       parts.add(
           new Part(
               "Recommendation " + ActionView.number(id),
-              recommendation.text().words()
-                  + recommendation.how().map(how -> " How: " + how.words()).orElse(""),
+              recommendation.text().displayText()
+                  + recommendation.how().map(how -> " How: " + how.displayText()).orElse(""),
               lines(actions, Optional.of(id), today),
               add.isEmpty() || recommendation.needsNoAction() ? "" : add + "?recommendation=" + id,
               List.of(status(view.assessment().plan(), recommendation)),
@@ -100,7 +100,7 @@ public record ActionPlanPage(
             .flatMap(answer -> answer.supersededBy())
             .map(id -> "Replaced by recommendation " + ActionView.number(id) + ". ")
             .orElse("")
-        + recommendation.reason().map(Value::words).orElse("");
+        + recommendation.reason().map(Value::displayText).orElse("");
   }
 
   private static List<ActionLine> lines(

@@ -63,7 +63,7 @@ public class ActionsController extends AbstractController {
         "actions/actions.vm",
         Page.of(caller, MenuSection.ACTIONS, "Actions").withBanner(FlashMessage.textFor(done)),
         ActionsPage.of(
-            actionService.list(caller.who(), criteria, Math.max(1, page)),
+            actionService.list(caller.user(), criteria, Math.max(1, page)),
             caller,
             criteria,
             LondonTime.dayOf(now())));
@@ -78,14 +78,14 @@ public class ActionsController extends AbstractController {
       throw new NotFoundException();
     }
     actionService
-        .overdue(caller.who())
+        .overdue(caller.user())
         .forEach(
             (reference, actions) ->
                 caseService.execute(
-                    caller.who(),
+                    caller.user(),
                     reference,
                     new ActionCommand.RemindActions(actions),
-                    terms(formData, reference)));
+                    options(formData, reference)));
     return PageResponses.redirectTo(
         ActionsPage.base(caller) + "?which=" + ActionSearchCriteria.ProgressFilter.OVERDUE.code(),
         email.isEnabled(caller) ? FlashMessage.REMINDED : FlashMessage.NOT_REMINDED);
@@ -94,7 +94,7 @@ public class ActionsController extends AbstractController {
   /**
    * Derives an idempotency key for each case, so that submitting twice sends no second reminder.
    */
-  private static CommandOptions terms(FormData formData, String reference) {
+  private static CommandOptions options(FormData formData, String reference) {
     return new CommandOptions(
         EntryBasis.ACT,
         Optional.empty(),
@@ -114,7 +114,7 @@ public class ActionsController extends AbstractController {
         Page.of(caller, MenuSection.ACTIONS, "Board report")
             .withBreadcrumbs(ActionsPage.link(caller)),
         BoardReportPage.of(
-            actionService.listAll(caller.who(), criteria),
+            actionService.listAll(caller.user(), criteria),
             caller,
             criteria,
             LondonTime.dayOf(now())));

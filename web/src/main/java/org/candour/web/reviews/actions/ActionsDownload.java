@@ -27,6 +27,6 @@ public class ActionsDownload extends AbstractController {
       @QueryParam("which") @DefaultValue("") String which,
       @QueryParam("text") @DefaultValue("") String text) {
     return DownloadResponses.workbook(
-        actionService.file(caller().who(), ActionFilterParams.of(agency, type, which, text)));
+        actionService.file(caller().user(), ActionFilterParams.of(agency, type, which, text)));
   }
 }

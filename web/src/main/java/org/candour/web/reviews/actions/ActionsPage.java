@@ -78,7 +78,7 @@ public record ActionsPage(
   }
 
   static String base(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "actions");
+    return Urls.of("p", caller.user().partnership().value(), "actions");
   }
 
   static Link link(Caller caller) {

@@ -57,36 +57,36 @@ record AddActionsForm(FormData formData) {
   }
 
   List<FieldError> errors() {
-    List<FieldError> wrong = new ArrayList<>(CommandOptionFields.validate(formData));
-    wrong.addAll(CommandOptionFields.checkLength(RECOMMENDS, formData));
-    wrong.addAll(CommandOptionFields.checkLength(HOW, formData));
+    List<FieldError> errors = new ArrayList<>(CommandOptionFields.validate(formData));
+    errors.addAll(CommandOptionFields.checkLength(RECOMMENDS, formData));
+    errors.addAll(CommandOptionFields.checkLength(HOW, formData));
     if (text(HOW).isPresent() && text(RECOMMENDS).isEmpty()) {
-      wrong.add(FieldError.input(RECOMMENDS, "Enter the recommendation"));
+      errors.add(FieldError.input(RECOMMENDS, "Enter the recommendation"));
     }
     if (formData.text(RECOMMENDS).isEmpty() && filledSlots().findAny().isEmpty()) {
-      wrong.add(FieldError.input(WHAT + 1, "Enter a recommendation or an action"));
+      errors.add(FieldError.input(WHAT + 1, "Enter a recommendation or an action"));
     }
-    filledSlots().forEach(number -> wrong.addAll(errors(number)));
-    return wrong;
+    filledSlots().forEach(number -> errors.addAll(errors(number)));
+    return errors;
   }
 
   private List<FieldError> errors(int number) {
-    List<FieldError> wrong =
+    List<FieldError> errors =
         new ArrayList<>(CommandOptionFields.checkLength(WHAT + number, formData));
-    wrong.addAll(CommandOptionFields.checkLength(MEASURE + number, formData));
+    errors.addAll(CommandOptionFields.checkLength(MEASURE + number, formData));
     if (formData.text(WHAT + number).isEmpty()) {
-      wrong.add(FieldError.input(WHAT + number, "Enter what needs to be done"));
+      errors.add(FieldError.input(WHAT + number, "Enter what needs to be done"));
     }
     if (formData.text(OWNER + number).isEmpty()) {
-      wrong.add(FieldError.input(OWNER + number, "Select an owner"));
+      errors.add(FieldError.input(OWNER + number, "Select an owner"));
     }
     DateInput.read(BY + number, formData)
         .errors()
-        .ifPresent(w -> wrong.add(FieldError.input(BY + number, "The due date " + w)));
+        .ifPresent(w -> errors.add(FieldError.input(BY + number, "The due date " + w)));
     if (!hasDate(number)) {
-      wrong.add(FieldError.input(BY + number, "Enter the due date"));
+      errors.add(FieldError.input(BY + number, "Enter the due date"));
     }
-    return wrong;
+    return errors;
   }
 
   CaseCommand command() {

@@ -37,7 +37,7 @@ public record AddActionsPage(
     boolean asksHow,
     String how,
     List<Entry> actions,
-    CommandOptionFields terms,
+    CommandOptionFields commandOptions,
     ErrorSummary errors) {
 
   /** The slot for one action. */
@@ -60,7 +60,7 @@ public record AddActionsPage(
       CaseView view,
       List<AgencyRepresentatives> agencies,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     String back = CaseHeader.url(view.caller(), view.reference()) + "/actions";
     return new AddActionsPage(
         CaseHeader.name(view),
@@ -85,8 +85,8 @@ public record AddActionsPage(
                             .anyMatch(review -> ActionValidator.needsMeasures(review.type())),
                         types(view, number, formData)))
             .toList(),
-        CommandOptionFields.of(formData, false, "", wrong),
-        ErrorSummary.of(wrong));
+        CommandOptionFields.of(formData, false, "", errors),
+        ErrorSummary.of(errors));
   }
 
   private static Entry entry(
@@ -129,7 +129,7 @@ public record AddActionsPage(
   }
 
   private static Pick pick(ActionPlan.Recommendation recommendation, FormData formData) {
-    String text = recommendation.text().words();
+    String text = recommendation.text().displayText();
     return new Pick(
         recommendation.recommendation(),
         ActionView.number(recommendation.recommendation())

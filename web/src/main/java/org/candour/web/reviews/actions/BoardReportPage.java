@@ -14,9 +14,9 @@ import org.candour.domain.time.LondonTime;
  * View model of the action report for a board: each recommendation with its actions and what
  * changed.
  *
- * @param says a summary with the number of actions and the report date
+ * @param message a summary with the number of actions and the report date
  */
-public record BoardReportPage(String name, String says, List<Part> parts, String sheet) {
+public record BoardReportPage(String name, String message, List<Part> parts, String sheet) {
 
   /**
    * The actions for one recommendation of a case.

@@ -59,7 +59,7 @@ final class PlanForms {
     }
     return new CommandForm(
         "Respond to recommendation " + ActionView.number(recommendation.recommendation()),
-        List.of(recommendation.text().words()),
+        List.of(recommendation.text().displayText()),
         fields,
         Set.of("response"),
         Optional.empty(),
@@ -76,7 +76,7 @@ final class PlanForms {
     String id = ActionPlanEvent.ActionAgreed.MEASURE;
     return new CommandForm(
         "Set the measure of success",
-        List.of(action.what().words()),
+        List.of(action.description().displayText()),
         List.of(
             CommandForm.field(id, "How will success be measured?", NO_NAMES, FieldKind.NARRATIVE)),
         Set.of(id),
@@ -140,11 +140,11 @@ final class PlanForms {
 
   private static List<String> about(ActionStatus action) {
     return Stream.concat(
-            Stream.of(action.what().words()),
+            Stream.of(action.description().displayText()),
             action
                 .impact()
                 .measure()
-                .map(measure -> "Measure of success: " + measure.words())
+                .map(measure -> "Measure of success: " + measure.displayText())
                 .stream())
         .toList();
   }

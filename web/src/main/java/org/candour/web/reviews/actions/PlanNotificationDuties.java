@@ -35,7 +35,7 @@ final class PlanNotificationDuties {
         duty.name(),
         Sentence.and(duty.told()),
         duty.owner().name(),
-        step.met().map(when -> "Completed on " + when.words()).orElse("Not started"),
+        step.met().map(when -> "Completed on " + when.displayText()).orElse("Not started"),
         duty.rule().id().value());
   }
 }

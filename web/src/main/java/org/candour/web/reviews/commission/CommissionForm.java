@@ -100,16 +100,16 @@ record CommissionForm(
     };
   }
 
-  private long place() {
+  private long sequence() {
     return entry.matches("[0-9]{1,9}") ? Long.parseLong(entry) : 0;
   }
 
   Optional<Candidate> candidate() {
-    return review.commission().candidate(place());
+    return review.commission().candidate(sequence());
   }
 
   private Optional<Commission.Request> request() {
-    return review.commission().request(place());
+    return review.commission().request(sequence());
   }
 
   private Optional<CommissionView.Reviewer> reviewer() {
@@ -128,7 +128,9 @@ record CommissionForm(
         yield List.of(
             candidate.name()
                 + " will be able to read this review, and no other, until the appointment or the review ends. We will invite them if they have no account.",
-            "Their quote of " + candidate.quote().words() + " will be recorded as a commitment.");
+            "Their quote of "
+                + candidate.quote().displayText()
+                + " will be recorded as a commitment.");
       }
       case END ->
           List.of(
@@ -153,7 +155,7 @@ record CommissionForm(
                         criterion ->
                             criterion.field().label()
                                 + " "
-                                + found.answer(criterion).map(Value::words).orElse("")))
+                                + found.answer(criterion).map(Value::displayText).orElse("")))
         .toList();
   }
 
@@ -232,7 +234,7 @@ record CommissionForm(
   CommissionCommand command(boolean handOver) {
     Map<String, Value> values = ownAnswers().values();
     Function<String, Optional<String>> text =
-        id -> Optional.ofNullable(values.get(id)).map(Value::words);
+        id -> Optional.ofNullable(values.get(id)).map(Value::displayText);
     long pence =
         values.get(CommissionInputs.AMOUNT) instanceof Value.Money money ? money.pence() : 0;
     String id = review.id();
@@ -248,7 +250,11 @@ record CommissionForm(
               policyAnswers().values());
       case APPOINT ->
           new CommissionCommand.AppointReviewer(
-              id, place(), text.apply(CommissionEvent.REASON), policyAnswers().values(), handOver);
+              id,
+              sequence(),
+              text.apply(CommissionEvent.REASON),
+              policyAnswers().values(),
+              handOver);
       case END ->
           new CommissionCommand.RemoveReviewer(
               id, entry, text.apply(CommissionEvent.REASON).orElse(""));
@@ -270,7 +276,7 @@ record CommissionForm(
                   .map(EventTime::day));
       case REPLY ->
           new CommissionCommand.ReplyAsReviewer(
-              id, place(), text.apply(CommissionEvent.MESSAGE).orElse(""));
+              id, sequence(), text.apply(CommissionEvent.MESSAGE).orElse(""));
     };
   }
 }

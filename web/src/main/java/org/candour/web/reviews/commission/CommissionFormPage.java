@@ -35,9 +35,11 @@ public record CommissionFormPage(
         form.introduction(),
         form.unmetCriteria(),
         form.questions(errors),
-        form.kind() == CommissionForm.Kind.APPOINT ? form.review().step().owner().said() : "",
+        form.kind() == CommissionForm.Kind.APPOINT
+            ? form.review().step().owner().displayText()
+            : "",
         CommandOptionFields.of(
-            form.data(), errors.stream().anyMatch(FieldError::yields), view.tag(), errors),
+            form.data(), errors.stream().anyMatch(FieldError::overridable), view.tag(), errors),
         ErrorSummary.of(errors));
   }
 }

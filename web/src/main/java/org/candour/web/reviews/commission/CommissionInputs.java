@@ -150,10 +150,10 @@ record CommissionInputs(CommissionForm form) {
             line ->
                 commitments.add(
                     new Option(
-                        Long.toString(line.place()),
+                        Long.toString(line.sequence()),
                         line.description()
                             + " ("
-                            + new Value.Money(costs.remainderOf(line)).words()
+                            + new Value.Money(costs.remainderOf(line)).displayText()
                             + " not yet invoiced)")));
     if (!commitments.isEmpty()) {
       commitments.add(new Option(NO_COMMITMENT, "None: it is an extra cost, or not an invoice"));

@@ -48,7 +48,7 @@ public record CostsPanel(
                         line.cost().costKind().label(),
                         line.description(),
                         pounds(line.cost().pence()),
-                        ReviewerPage.withdrawUrl(view, line.place())))
+                        ReviewerPage.withdrawUrl(view, line.sequence())))
             .toList());
   }
 
@@ -63,6 +63,6 @@ public record CostsPanel(
   }
 
   private static String pounds(long pence) {
-    return new Value.Money(pence).words();
+    return new Value.Money(pence).displayText();
   }
 }

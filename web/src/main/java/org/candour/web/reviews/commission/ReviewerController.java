@@ -95,7 +95,7 @@ public class ReviewerController extends AbstractController {
     Caller caller = sent.view().caller();
     return OutcomePage.of(
         commissionService.execute(
-            caller.who(),
+            caller.user(),
             reference,
             sent.command(!email.isEnabled(caller)),
             CommandOptionFields.options(sent.data())),
@@ -124,7 +124,7 @@ public class ReviewerController extends AbstractController {
     List<DocumentView> documents =
         isReviewer
             ? documentService
-                .view(view.caseView().caller().who(), reference)
+                .view(view.caseView().caller().user(), reference)
                 .map(DocumentsView::documents)
                 .orElse(List.of())
             : List.of();

@@ -94,10 +94,10 @@ public record ReviewerPage(
     return CaseHeader.url(view.caller(), view.reference()) + PATH;
   }
 
-  static String withdrawUrl(CaseView view, long place) {
+  static String withdrawUrl(CaseView view, long sequence) {
     return view.caller().inBusinessUnit() && isWritable(view)
         ? CaseHeader.url(view.caller(), view.reference())
-            + Urls.of("history", Long.toString(place), "correct")
+            + Urls.of("history", Long.toString(sequence), "correct")
             + "?field="
             + CorrectionEvent.Corrected.WITHDRAWN
         : "";
@@ -164,7 +164,7 @@ public record ReviewerPage(
         ended ? "Ended" : invited ? "Invited, not yet accepted" : "Has access",
         ended ? "grey" : invited ? "yellow" : "green",
         details,
-        unit && invited ? Urls.of("p", view.caller().who().partnership().value(), "people") : "",
+        unit && invited ? Urls.of("p", view.caller().user().partnership().value(), "people") : "",
         unit && engagement.isCurrent()
             ? CommissionForm.Kind.END.url(view, review, engagement.appointed().appointment())
             : "");
@@ -178,7 +178,7 @@ public record ReviewerPage(
                 criterion ->
                     new CriterionLine(
                         criterion.field().label(),
-                        candidate.answer(criterion).map(Value::words).orElse("Not answered"),
+                        candidate.answer(criterion).map(Value::displayText).orElse("Not answered"),
                         !candidate.fails(criterion)))
             .toList();
     long met = criteria.stream().filter(CriterionLine::met).count();
@@ -186,12 +186,12 @@ public record ReviewerPage(
     return new CandidateCard(
         candidate.name(),
         candidate.address().orElse(""),
-        candidate.quote().words(),
+        candidate.quote().displayText(),
         candidate.notes(),
         candidate
             .recorded()
             .answer()
-            .map(id -> view.words().choice(review.id(), review.step().id(), id))
+            .map(id -> view.formatter().choice(review.id(), review.step().id(), id))
             .orElse(""),
         appointed
             ? "Appointed"
@@ -199,8 +199,9 @@ public record ReviewerPage(
         appointed ? "green" : met < criteria.size() ? "yellow" : "blue",
         criteria,
         commissions && !appointed && !candidate.isErased()
-            ? CommissionForm.Kind.APPOINT.url(view, review.id(), Long.toString(candidate.place()))
+            ? CommissionForm.Kind.APPOINT.url(
+                view, review.id(), Long.toString(candidate.sequence()))
             : "",
-        appointed ? "" : withdrawUrl(view, candidate.place()));
+        appointed ? "" : withdrawUrl(view, candidate.sequence()));
   }
 }

@@ -107,7 +107,7 @@ record ContactForms(ContactsView view) {
   CommandForm closing(Promise promise) {
     return new CommandForm(
         "Close a promise",
-        List.of(promise.text().words()),
+        List.of(promise.text().displayText()),
         List.of(
             ContactFields.NOTE_FIELD.withHint(
                 "Say how it was kept, or what the family was told if it could not be")),

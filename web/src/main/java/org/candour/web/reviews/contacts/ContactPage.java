@@ -109,7 +109,7 @@ public record ContactPage(
 
   private static LogLine line(ContactsView view, KnownEntry known) {
     String title =
-        ReviewStepKey.from(known.what())
+        ReviewStepKey.from(known.event())
             .flatMap(
                 key ->
                     view.caseView()
@@ -120,16 +120,16 @@ public record ContactPage(
             .orElse("Call, visit or letter");
     return new LogLine(
         title,
-        known.happened().words()
+        known.happened().displayText()
             + ", recorded by "
             + view.name(known.entry().metadata().by().person()),
-        Optional.ofNullable(known.what().answers().get(ContactFields.NOTE))
-            .map(Value::words)
+        Optional.ofNullable(known.event().answers().get(ContactFields.NOTE))
+            .map(Value::displayText)
             .orElse(""));
   }
 
   private static String outcome(KnownEntry known) {
-    return ContactFields.OUTCOME_FIELD.words(
-        known.what().answers().getOrDefault(ContactFields.OUTCOME, new Value.NotKnown()));
+    return ContactFields.OUTCOME_FIELD.displayText(
+        known.event().answers().getOrDefault(ContactFields.OUTCOME, new Value.NotKnown()));
   }
 }

@@ -60,7 +60,7 @@ public class ContactsController extends AbstractController {
     }
     return listService
         .referredBefore(
-            view.caller().who(),
+            view.caller().user(),
             view.assessment().facts(),
             view.family().relatives().stream().map(FamilyMember::details).toList())
         .stream()

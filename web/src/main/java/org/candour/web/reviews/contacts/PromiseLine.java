@@ -27,7 +27,7 @@ public record PromiseLine(String text, String to, String outcome, Badge badge, S
         .map(
             promise ->
                 new PromiseLine(
-                    promise.text().words(),
+                    promise.text().displayText(),
                     "To "
                         + view.contacts()
                             .person(promise.member())
@@ -35,7 +35,7 @@ public record PromiseLine(String text, String to, String outcome, Badge badge, S
                             .orElse("a person no longer listed")
                         + ", by "
                         + LondonTime.format(promise.by()),
-                    promise.outcome().map(Value::words).orElse(""),
+                    promise.outcome().map(Value::displayText).orElse(""),
                     promise.isOpen()
                         ? Badge.due(
                             LondonTime.endOf(promise.by()), view.caseView().assessment().about())

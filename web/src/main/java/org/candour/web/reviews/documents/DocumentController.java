@@ -65,7 +65,7 @@ public class DocumentController extends AbstractController {
                 EntryBasis.ACT, Optional.empty(), Optional.empty(), Optional.empty(), data.key())
             .confirmingMatches(data.matchReason());
     return OutcomePage.of(
-        documentService.execute(caller.who(), reference, form.command(), options),
+        documentService.execute(caller.user(), reference, form.command(), options),
         done ->
             PageResponses.redirectTo(
                 DocumentUrls.page(caller, reference, review, document), form.confirmation()),

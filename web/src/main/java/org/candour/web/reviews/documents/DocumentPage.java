@@ -79,7 +79,7 @@ public record DocumentPage(
    * @param answer the author's reply, or what the user has typed
    */
   public record CommentLine(
-      long place,
+      long sequence,
       String where,
       String text,
       String by,
@@ -114,7 +114,7 @@ public record DocumentPage(
                         && latest.status() != DocumentView.Status.CURRENT)
             .isPresent(),
         document.versions().stream()
-            .sorted(Comparator.comparingLong(version -> -version.version().place()))
+            .sorted(Comparator.comparingLong(version -> -version.version().sequence()))
             .map(version -> VersionLine.of(view, version))
             .toList(),
         missingSections,
@@ -224,23 +224,23 @@ public record DocumentPage(
                                 .metadata()
                                 .by()
                                 .person()
-                                .equals(view.caller().who().person())));
+                                .equals(view.caller().user().person())));
   }
 
   private static CommentLine commentLine(
       DocumentsView all, DocumentView document, Comments.Comment comment, FormData form) {
-    long place = comment.entry().place();
+    long sequence = comment.entry().sequence();
     Optional<Comments.Reply> reply = comment.reply();
-    String chosen = form.text(CommentForm.accepted(place));
+    String chosen = form.text(CommentForm.accepted(sequence));
     return new CommentLine(
-        place,
+        sequence,
         comment.where().isEmpty() ? "The whole draft" : comment.where(),
         comment.text(),
         by(all, comment),
         document.isOnReplacedVersion(comment),
         reply.map(found -> found.accepted() ? "Accepted" : "Not accepted").orElse("Not answered"),
         reply.map(found -> found.accepted() ? "green" : "grey").orElse("yellow"),
-        reply.map(Comments.Reply::text).orElseGet(() -> form.text(CommentForm.reply(place))),
+        reply.map(Comments.Reply::text).orElseGet(() -> form.text(CommentForm.reply(sequence))),
         reply
             .map(found -> "Answered by " + all.author(found.entry()) + " on " + day(found.entry()))
             .orElse(""),

@@ -23,7 +23,7 @@ public final class DocumentUrls {
   }
 
   static String templates(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "document-templates");
+    return Urls.of("p", caller.user().partnership().value(), "document-templates");
   }
 
   /** Returns the template of the framework version that a review uses; empty if it has none. */

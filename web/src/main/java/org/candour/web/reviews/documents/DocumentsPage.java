@@ -62,10 +62,10 @@ public record DocumentsPage(
                 meeting ->
                     new Item(
                         "Meeting pack",
-                        meeting.bodyName() + ", " + meeting.startsAt().words(),
+                        meeting.bodyName() + ", " + meeting.startsAt().displayText(),
                         Urls.of(
                             "p",
-                            view.caller().who().partnership().value(),
+                            view.caller().user().partnership().value(),
                             "meetings",
                             meeting.body(),
                             meeting.meeting(),

@@ -49,7 +49,7 @@ public record ReportTabPage(CaseHeader head, List<Review> reviews, String templa
         document.document().name(),
         DocumentUrls.page(
             view.caller(), view.reference(), document.review(), document.document().id()),
-        document.document().step().owner().said(),
+        document.document().step().owner().displayText(),
         (current.isEmpty() ? document.latest().stream() : current.stream())
             .map(version -> VersionLine.of(view, version))
             .toList(),

@@ -137,13 +137,13 @@ public record PrepareReleasePage(
     List<Long> selected = new ArrayList<>();
     source.ifPresent(draft -> selected.addAll(draft.event().files()));
     if (release.draftFiles().isEmpty()) {
-      release.offered().stream().limit(1).forEach(file -> selected.add(file.file().place()));
+      release.offered().stream().limit(1).forEach(file -> selected.add(file.file().sequence()));
     }
-    long withdrawn = release.status().withdrawal().map(JournalEntry::place).orElse(0L);
+    long withdrawn = release.status().withdrawal().map(JournalEntry::sequence).orElse(0L);
     if (source.filter(draft -> draft.number() < withdrawn).isPresent()) {
       selected.removeAll(withdrawnFiles(release));
     }
-    selected.forEach(place -> fields.add("files", Long.toString(place)));
+    selected.forEach(sequence -> fields.add("files", Long.toString(sequence)));
     return new FormData(fields);
   }
 
@@ -234,12 +234,12 @@ public record PrepareReleasePage(
 
   private static Question.Pick pick(
       ReleaseView release, ReleaseView.OfferedFile offered, FormData form) {
-    String place = Long.toString(offered.file().place());
+    String place = Long.toString(offered.file().sequence());
     return new Question.Pick(
         place,
         offered.version().map(number -> offered.label() + ", version " + number + ": ").orElse("")
             + offered.file().name()
-            + (withdrawnFiles(release).contains(offered.file().place()) ? " (withdrawn)" : ""),
+            + (withdrawnFiles(release).contains(offered.file().sequence()) ? " (withdrawn)" : ""),
         form.all("files").contains(place));
   }
 }

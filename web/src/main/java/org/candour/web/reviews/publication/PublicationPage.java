@@ -50,7 +50,7 @@ public record PublicationPage(
                                     !release
                                         .status()
                                         .assignee()
-                                        .equals(Optional.of(caller.who().person()))))
+                                        .equals(Optional.of(caller.user().person()))))
                         .filter(release -> release.status().draft().isPresent())
                         .map(release -> release.status().key())
                         .findFirst());

@@ -38,7 +38,7 @@ final class PublicationUrls {
   }
 
   static String settings(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "publications");
+    return Urls.of("p", caller.user().partnership().value(), "publications");
   }
 
   static String site(PartnershipId partnership) {

@@ -29,7 +29,7 @@ public record PublicationsPage(
     Caller caller = settings.caller();
     return new PublicationsPage(
         PublicationUrls.settings(caller),
-        PublicationUrls.site(caller.who().partnership()),
+        PublicationUrls.site(caller.user().partnership()),
         settings.turnedOn().orElse(""),
         settings.available(),
         settings.releases().stream()

@@ -180,7 +180,7 @@ public record ReleasePanel(
     boolean ready = release.search().isPresent() && !release.hasNewMatches();
     if (status.stage() == ReleaseStatus.Stage.AWAITING_CONFIRMATION
         && ready
-        && status.assignee().equals(Optional.of(caller.who().person()))) {
+        && status.assignee().equals(Optional.of(caller.user().person()))) {
       return "CONFIRM";
     }
     if (!release.canManage()) {
@@ -210,7 +210,7 @@ public record ReleasePanel(
                         : "Changes requested "
                             + by(view, entry)
                             + ": "
-                            + ReleaseDraft.text(entry.what(), PublicationEvent.REASON)));
+                            + ReleaseDraft.text(entry.event(), PublicationEvent.REASON)));
     if (release.hasNewMatches()) {
       lines.add(
           "The search now finds more details than it did then, so the publication must be confirmed again.");
@@ -238,12 +238,12 @@ public record ReleasePanel(
         .ifPresent(
             entry ->
                 lines.add(
-                    (((PublicationEvent.ReleaseWithdrawn) entry.what()).urgent()
+                    (((PublicationEvent.ReleaseWithdrawn) entry.event()).urgent()
                             ? "Withdrawn urgently "
                             : "Withdrawn ")
                         + by(view, entry)
                         + ". "
-                        + ReleaseDraft.text(entry.what(), PublicationEvent.REASON)));
+                        + ReleaseDraft.text(entry.event(), PublicationEvent.REASON)));
     return lines;
   }
 
@@ -302,11 +302,11 @@ public record ReleasePanel(
 
   private static Published published(PublicationView view, ReleaseView release, ReleaseRow row) {
     Caller caller = view.caseView().caller();
-    ReleaseArticle article = ReleaseArticle.of(caller.who().partnership(), row, view.themes());
+    ReleaseArticle article = ReleaseArticle.of(caller.user().partnership(), row, view.themes());
     if (release.status().live().filter(ReleaseStatus.Edition::isPublic).isEmpty()) {
       return new Published(
           article.withoutLinks(),
-          Urls.of("p", caller.who().partnership().value(), "learning", "shared", row.id()),
+          Urls.of("p", caller.user().partnership().value(), "learning", "shared", row.id()),
           "",
           release.canManage(),
           false,
@@ -315,7 +315,7 @@ public record ReleasePanel(
     return new Published(
         view.publicPage() ? article : article.withoutLinks(),
         view.publicPage()
-            ? PublicationUrls.publicRelease(caller.who().partnership(), row.id())
+            ? PublicationUrls.publicRelease(caller.user().partnership(), row.id())
             : "",
         release.earliestRemoval().map(LondonTime::format).orElse(""),
         release.canManage(),
@@ -340,7 +340,7 @@ public record ReleasePanel(
         form.is("looked", "yes"),
         !form.is("hosted", "no"),
         reportsOnly,
-        release.step().step().owner().said(),
+        release.step().step().owner().displayText(),
         form.is("do", "publish")
             ? form.text("address")
             : release.status().latest().map(ReleaseStatus.Edition::address).orElse(""),
@@ -348,6 +348,6 @@ public record ReleasePanel(
             .map(question -> Question.of(question, form, errors))
             .toList(),
         CommandOptionFields.of(
-            form, errors.stream().anyMatch(FieldError::yields), caseView.tag(), errors));
+            form, errors.stream().anyMatch(FieldError::overridable), caseView.tag(), errors));
   }
 }

@@ -43,7 +43,7 @@ public record WithdrawReleasePage(
         form.text("urgent"),
         form.text("reason"),
         CommandOptionFields.of(
-            form, errors.stream().anyMatch(FieldError::yields), caseView.tag(), errors),
+            form, errors.stream().anyMatch(FieldError::overridable), caseView.tag(), errors),
         ErrorSummary.of(errors));
   }
 }

@@ -65,7 +65,7 @@ public class LetterheadController extends AbstractController {
     Outcome<LetterheadRow> outcome =
         logo.filter(UploadedFormFile::tooLarge).isPresent()
             ? new Outcome.Refused<>(List.of(LetterheadService.LOGO_TOO_LARGE))
-            : letterheadService.save(caller.who(), update);
+            : letterheadService.save(caller.user(), update);
     return OutcomePage.of(
         outcome,
         row -> PageResponses.redirectTo(LetterheadPage.url(caller), FlashMessage.LETTERHEAD_SAVED),
@@ -86,7 +86,7 @@ public class LetterheadController extends AbstractController {
   }
 
   private LetterheadRow saved(Caller caller) {
-    return letterheadService.find(caller.who()).orElseThrow(NotFoundException::new);
+    return letterheadService.find(caller.user()).orElseThrow(NotFoundException::new);
   }
 
   private Response show(int status, Caller caller, LetterheadPage form, @Nullable String done) {

@@ -25,7 +25,7 @@ public record LetterheadPage(
 
   /** Returns the URL of the page. */
   public static String url(Caller caller) {
-    return Urls.of("p", caller.who().partnership().value(), "letterhead");
+    return Urls.of("p", caller.user().partnership().value(), "letterhead");
   }
 
   static LetterheadPage of(

@@ -73,7 +73,7 @@ public record ReportSummary(
     String letter =
         caseUrl + Urls.of("reviews", review.review(), "letters", LetterKind.NATIONAL.code());
     ReportStatus status = ReportStatus.of(review.review(), view.history());
-    boolean signs = status.awaitedChair().equals(Optional.of(view.caller().who().person()));
+    boolean signs = status.awaitedChair().equals(Optional.of(view.caller().user().person()));
     boolean signedOff = status.state() == ReportStatus.State.SIGNED_OFF;
     String editing =
         view.caller().inBusinessUnit() && status.awaitedChair().isEmpty() && !signedOff

@@ -39,7 +39,7 @@ public class ApprovalsController extends AbstractController {
   public Response show() {
     Caller caller = caller();
     HomeView.Pending pending =
-        homeService.approvals(caller.who()).orElseThrow(NotFoundException::new);
+        homeService.approvals(caller.user()).orElseThrow(NotFoundException::new);
     Instant at = clock.instant();
     return pages.show(
         "worklist/approvals.vm",
@@ -49,6 +49,6 @@ public class ApprovalsController extends AbstractController {
             AttentionLinks.approvals(
                 caller,
                 pending,
-                homeService.documentApprovals(caller.who()).orElseThrow(NotFoundException::new))));
+                homeService.documentApprovals(caller.user()).orElseThrow(NotFoundException::new))));
   }
 }

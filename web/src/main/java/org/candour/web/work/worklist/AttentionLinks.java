@@ -111,7 +111,7 @@ public class AttentionLinks {
             version ->
                 Link.to(
                     "Approve or return version " + version + " of the policy",
-                    Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
+                    Urls.of("p", caller.user().partnership().value(), "policy", "proposals")
                         + "/"
                         + version))
         .toList();
@@ -128,7 +128,7 @@ public class AttentionLinks {
                         + ", recorded on "
                         + LondonTime.format(LondonTime.dayOf(record.recorded())),
                     CaseHeader.url(caller, record.reference())
-                        + Urls.of("history", Long.toString(record.place()), "meeting")))
+                        + Urls.of("history", Long.toString(record.sequence()), "meeting")))
         .toList();
   }
 
@@ -152,7 +152,7 @@ public class AttentionLinks {
                     + waiting
                     + (waiting == 1 ? " account" : " accounts")
                     + " waiting to join the partnership",
-                Urls.of("p", caller.who().partnership().value(), "people") + "#accounts"));
+                Urls.of("p", caller.user().partnership().value(), "people") + "#accounts"));
   }
 
   /** Links to minutes awaiting confirmation or returned for changes. */
@@ -164,8 +164,8 @@ public class AttentionLinks {
                     (waiting.back() ? "Change the returned minutes: " : "Confirm the minutes: ")
                         + waiting.bodyName()
                         + ", "
-                        + waiting.startsAt().words(),
-                    Urls.of("p", caller.who().partnership().value(), "meetings")
+                        + waiting.startsAt().displayText(),
+                    Urls.of("p", caller.user().partnership().value(), "meetings")
                         + Urls.of(waiting.body(), waiting.meeting(), "minutes")))
         .toList();
   }
@@ -176,8 +176,8 @@ public class AttentionLinks {
         .map(
             pendingReturnApproval ->
                 Link.to(
-                    pendingReturnApproval.says(),
-                    Urls.of("p", caller.who().partnership().value(), "cases")
+                    pendingReturnApproval.message(),
+                    Urls.of("p", caller.user().partnership().value(), "cases")
                         + Urls.of(
                             pendingReturnApproval.at().reference(),
                             "reviews",
@@ -192,15 +192,15 @@ public class AttentionLinks {
 
   /** Links to a returned policy draft, shown to its authors until it is resubmitted. */
   private static List<Link> returnedDrafts(Caller caller, Optional<DraftView> returned) {
-    return returned.filter(draft -> draft.isBy(caller.who().person())).stream()
+    return returned.filter(draft -> draft.isBy(caller.user().person())).stream()
         .flatMap(
             draft ->
                 ApprovalResponseFormatter.all(draft.returned(), draft.names()).stream().limit(1))
         .map(
-            says ->
+            message ->
                 Link.to(
-                    "Your policy change was returned. " + says,
-                    Urls.of("p", caller.who().partnership().value(), "policy", "draft")))
+                    "Your policy change was returned. " + message,
+                    Urls.of("p", caller.user().partnership().value(), "policy", "draft")))
         .toList();
   }
 
@@ -209,7 +209,7 @@ public class AttentionLinks {
    * version.
    */
   private List<Link> versionsWithWithdrawnChanges(Caller caller) {
-    return versionService.toLookAt(caller.who()).stream()
+    return versionService.toLookAt(caller.user()).stream()
         .map(
             inheritedChanges ->
                 Link.to(
@@ -219,7 +219,7 @@ public class AttentionLinks {
                         + inheritedChanges.version()
                         + " still includes its changes, from "
                         + LondonTime.format(inheritedChanges.from()),
-                    Urls.of("p", caller.who().partnership().value(), "policy", "proposals")
+                    Urls.of("p", caller.user().partnership().value(), "policy", "proposals")
                         + "/"
                         + inheritedChanges.version()))
         .toList();
@@ -234,7 +234,7 @@ public class AttentionLinks {
                     + waiting
                     + (waiting == 1 ? " shared text" : " shared texts")
                     + " that may identify a person",
-                Urls.of("p", caller.who().partnership().value(), "text-to-check")));
+                Urls.of("p", caller.user().partnership().value(), "text-to-check")));
   }
 
   private static List<Link> publicMeetings(Caller caller, List<MeetingPublisher.Waiting> meetings) {
@@ -245,7 +245,7 @@ public class AttentionLinks {
                     "Confirm and publish: " + waiting.title(),
                     Urls.of(
                         "p",
-                        caller.who().partnership().value(),
+                        caller.user().partnership().value(),
                         "meetings",
                         waiting.body(),
                         waiting.meeting(),
@@ -259,7 +259,7 @@ public class AttentionLinks {
         : List.of(
             Link.to(
                 failed + (failed == 1 ? " email" : " emails") + " could not be sent",
-                Urls.of("p", caller.who().partnership().value(), "mail") + "#not-sent"));
+                Urls.of("p", caller.user().partnership().value(), "mail") + "#not-sent"));
   }
 
   private static List<Link> failedWebhooks(Caller caller, int failed) {
@@ -270,18 +270,18 @@ public class AttentionLinks {
                 failed
                     + (failed == 1 ? " update" : " updates")
                     + " could not be sent to an integration",
-                Urls.of("p", caller.who().partnership().value(), "callbacks") + "#not-told"));
+                Urls.of("p", caller.user().partnership().value(), "callbacks") + "#not-told"));
   }
 
   @SuppressWarnings("ReferenceEquality") // a framework is parsed once, and is large to compare
   private List<ByteString> openSentences(Caller caller) {
-    OpenSentences known = openSentences.get(caller.who().partnership());
+    OpenSentences known = openSentences.get(caller.user().partnership());
     if (known == null || known.framework() != caller.framework()) {
       known =
           new OpenSentences(
               caller.framework(),
               OpenQuestions.of(PlainPolicy.of(caller.framework()), Set.of()).sentences());
-      openSentences.put(caller.who().partnership(), known);
+      openSentences.put(caller.user().partnership(), known);
     }
     return known.hashes();
   }
@@ -302,6 +302,6 @@ public class AttentionLinks {
                     + open
                     + (open == 1 ? " point" : " points")
                     + " to set or confirm",
-                Urls.of("p", caller.who().partnership().value(), "policy", "tasks")));
+                Urls.of("p", caller.user().partnership().value(), "policy", "tasks")));
   }
 }

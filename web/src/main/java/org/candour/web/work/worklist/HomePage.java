@@ -66,7 +66,7 @@ public record HomePage(
 
   static HomePage of(HomeView view, List<Link> attention) {
     Caller caller = view.caller();
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     LocalDate today = LondonTime.dayOf(view.now());
     List<TaskLine> tasks =
         Stream.concat(
@@ -137,7 +137,7 @@ public record HomePage(
     FirstStep telephone =
         new FirstStep(
             "Check your telephone number",
-            base + "/people/reach?who=" + Urls.encode(caller.who().person().value()),
+            base + "/people/reach?who=" + Urls.encode(caller.user().person().value()),
             " so that colleagues can reach you.");
     FirstStep policy =
         new FirstStep(

@@ -38,7 +38,7 @@ public class ListDownloads extends AbstractController {
       @QueryParam("text") @DefaultValue("") String text, @QueryParam("case") List<String> found) {
     return DownloadResponses.workbook(
         listService.casesFile(
-            caller().who(), text, found.stream().limit(PageOfCases.SIZE).toList()));
+            caller().user(), text, found.stream().limit(PageOfCases.SIZE).toList()));
   }
 
   /** Downloads the deadlines as the work list shows them. */
@@ -50,7 +50,7 @@ public class ListDownloads extends AbstractController {
       @QueryParam("due") @DefaultValue("all") String due) {
     return DownloadResponses.workbook(
         listService.dueFile(
-            caller().who(),
+            caller().user(),
             new ListRows.WorkFilter(!whose.equals("all"), ListRows.WorkFilter.Due.of(due))));
   }
 }

@@ -82,7 +82,7 @@ public record ReviewTable(String heading, String note, String allCases, List<Gro
         reviews.total() > reviews.rows().size() && !reviews.rows().isEmpty()
             ? "Showing the " + reviews.rows().size() + " most urgent."
             : "",
-        Urls.of("p", view.caller().who().partnership().value(), "cases") + "?status=open",
+        Urls.of("p", view.caller().user().partnership().value(), "cases") + "?status=open",
         Stream.of(Phase.INITIAL, Phase.FOLLOW_UP)
             .map(phase -> group(phase, view))
             .filter(group -> !group.rows().isEmpty())

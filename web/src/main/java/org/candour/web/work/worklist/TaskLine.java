@@ -25,7 +25,7 @@ public record TaskLine(String name, String href, String about, String agency, Du
         row.task().filter(task -> task.kind() == ListRows.Task.Kind.ACTION).isPresent();
     boolean awaitsCheck =
         !row.overdue()
-            && row.stands().isPresent()
+            && row.status().isPresent()
             && (action
                 || row.task().filter(task -> task.step().equals(JournalWriter.LOOK)).isPresent());
     return new TaskLine(
@@ -36,7 +36,7 @@ public record TaskLine(String name, String href, String about, String agency, Du
             : about(row.task().map(ListRows.Task::subject).orElse(""), row.reference()),
         caller.agencies().size() > 1 && !action ? row.owesName() : "",
         awaitsCheck
-            ? new DueLabel(row.stands().orElseThrow(), "soon")
+            ? new DueLabel(row.status().orElseThrow(), "soon")
             : DueLabel.of(row.dueBefore(), passed && !row.overdue(), Optional.empty(), now));
   }
 
@@ -67,7 +67,7 @@ public record TaskLine(String name, String href, String about, String agency, Du
 
   /** Links to the task in its case or, for a recurring task, to its duty or body. */
   static String href(ListRows.WorkRow row, Caller caller) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     if (row.outside().isPresent()) {
       ListRows.Outside outside = row.outside().get();
       return base

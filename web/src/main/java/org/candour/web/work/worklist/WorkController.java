@@ -65,7 +65,7 @@ public class WorkController extends AbstractController {
   }
 
   private Response tasks(Caller caller, ListRows.WorkFilter filter, int page) {
-    ListRows.Work work = listService.work(caller.who(), filter, page);
+    ListRows.Work work = listService.work(caller.user(), filter, page);
     boolean withUndated = filter.due() == ListRows.WorkFilter.Due.ALL && page == 1;
     Page frame = Page.of(caller, MenuSection.WORK, "Tasks");
     return pages.show(
@@ -73,7 +73,7 @@ public class WorkController extends AbstractController {
         frame.withBreadcrumbs(Link.to("Home", frame.home())),
         WorkPage.of(
             work,
-            withUndated ? listService.undatedTasks(caller.who(), filter.mine()) : List.of(),
+            withUndated ? listService.undatedTasks(caller.user(), filter.mine()) : List.of(),
             caller,
             filter,
             clock.instant()));

@@ -57,7 +57,7 @@ public record WorkPage(
       Caller caller,
       ListRows.WorkFilter filter,
       Instant now) {
-    String base = Urls.of("p", caller.who().partnership().value());
+    String base = Urls.of("p", caller.user().partnership().value());
     String list = base + "/work";
     boolean mine = filter.mine();
     return new WorkPage(
@@ -101,8 +101,8 @@ public record WorkPage(
         line.name(),
         line.href(),
         line.about(),
-        row.stands()
-            .map(words -> new Badge(row.overdue() ? Badge.Look.OVER : Badge.Look.RISK, words))
+        row.status()
+            .map(text -> new Badge(row.overdue() ? Badge.Look.OVER : Badge.Look.RISK, text))
             .orElseGet(() -> Badge.listed(row.dueBefore(), row.overdue(), now)),
         LondonTime.format(Badge.lastDay(row.dueBefore()))
             + row.closed().map(why -> " (" + why + ")").orElse(""),

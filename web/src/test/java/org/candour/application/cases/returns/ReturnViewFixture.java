@@ -18,8 +18,8 @@ public final class ReturnViewFixture {
       ReturnLocator locator,
       String agencyName,
       StepStatus status,
-      List<PathwayQuestion> asks,
-      Optional<String> words,
+      List<PathwayQuestion> questions,
+      Optional<String> text,
       List<Saved> saved,
       Optional<Sent> sent) {
     return new ReturnView(
@@ -27,8 +27,8 @@ public final class ReturnViewFixture {
         locator,
         agencyName,
         status,
-        asks,
-        words,
+        questions,
+        text,
         saved,
         sent,
         Optional.empty(),

@@ -42,7 +42,7 @@ class SamplePagesTest {
   private static Caller caller(CasePageFixture scenes, boolean scrutinises) {
     Caller caller = scenes.caller();
     return new Caller(
-        caller.who(),
+        caller.user(),
         caller.name(),
         caller.capacities(),
         caller.agencies(),
@@ -93,7 +93,7 @@ class SamplePagesTest {
   private static SampleView.Row withheldRow() {
     SampleView.Row row = row(7, 23);
     return new SampleView.Row(
-        row.place(),
+        row.sequence(),
         row.by(),
         row.capacity(),
         row.at(),
@@ -114,11 +114,11 @@ class SamplePagesTest {
         "scrutiny/sample.vm", ScrutinyUrls.page(caller, "Sample"), SamplePage.of(sample, caller));
   }
 
-  private static String list(SampleForm form, List<SampleView.Row> rows, List<FieldError> wrong) {
+  private static String list(SampleForm form, List<SampleView.Row> rows, List<FieldError> errors) {
     return TestPageRenderer.page(
         "scrutiny/samples.vm",
         ScrutinyUrls.page(form.caller(), "Samples"),
-        SamplesPage.of(rows, form, wrong));
+        SamplesPage.of(rows, form, errors));
   }
 
   private static SampleForm begun(boolean scrutinises) {
@@ -157,7 +157,7 @@ class SamplePagesTest {
   }
 
   private static List<String> messages(SampleForm form) {
-    return form.errors().stream().map(w -> w.control() + ": " + w.reason().says()).toList();
+    return form.errors().stream().map(w -> w.control() + ": " + w.reason().message()).toList();
   }
 
   @Nested

@@ -77,7 +77,7 @@ class AccessPagesTest {
         "tag");
   }
 
-  private static String render(AccessView view, List<FieldError> wrong) {
+  private static String render(AccessView view, List<FieldError> errors) {
     return TestPageRenderer.page(
         "access/access.vm",
         Page.of(DESK, MenuSection.CASES, "Who can see this case"),
@@ -85,7 +85,7 @@ class AccessPagesTest {
             view,
             "/p/x/cases/T-1",
             FormData.empty(),
-            wrong,
+            errors,
             Optional.of(
                 new BusinessUnitContact(
                     "Grace Field", "business manager", Optional.of("01632 960118")))));
@@ -112,9 +112,9 @@ class AccessPagesTest {
   @Test
   void show_an_error_next_to_the_request_it_concerns() {
     AccessForm form = new AccessForm("give", formData("person", "p-2"));
-    List<FieldError> wrong = form.errors();
-    assertEquals(List.of("until-p-2"), wrong.stream().map(FieldError::control).toList());
-    String html = render(view(true, true), wrong);
+    List<FieldError> errors = form.errors();
+    assertEquals(List.of("until-p-2"), errors.stream().map(FieldError::control).toList());
+    String html = render(view(true, true), errors);
     assertTrue(html.contains("Enter the date on which their access should end"), html);
     assertEquals("until-p-2", form.errors(Reason.input("until", "Too late.")).control());
     assertEquals(

@@ -13,7 +13,7 @@ class DeclarationLinksTest {
   @MethodSource("org.candour.web.CasePageFixture#sample")
   void lead_back_only_to_a_page_of_the_same_partnership(CasePageFixture scenes) {
     Caller caller = scenes.caller();
-    String home = "/p/" + caller.who().partnership().value();
+    String home = "/p/" + caller.user().partnership().value();
     assertThat(DeclarationLinks.returnPath(caller, home + "/meetings/panel/01k/packs/1"))
         .isPresent();
     assertThat(

@@ -48,7 +48,7 @@ class CorrectionFormTest {
 
   private static Optional<CorrectionForm> form(
       CaseView view, Caller caller, JournalEntry entry, String... pairs) {
-    return CorrectionForm.of(view, caller, entry.place(), formData(pairs));
+    return CorrectionForm.of(view, caller, entry.sequence(), formData(pairs));
   }
 
   private static String render(String stage, CorrectionForm form) {
@@ -67,7 +67,7 @@ class CorrectionFormTest {
           .ifPresent(
               form -> {
                 assertTrue(render("choose", form).contains("Choose what was wrong"));
-                for (String id : entry.what().answers().keySet()) {
+                for (String id : entry.event().answers().keySet()) {
                   CorrectionForm correctionForm =
                       form(view, scenes.caller(), entry, "field", id).orElseThrow().prefilled();
                   String html = render("value", correctionForm);
@@ -110,7 +110,7 @@ class CorrectionFormTest {
     assertEquals(List.of(), form.errors());
     assertEquals(
         new CorrectionCommand.Correct(
-            opening.place(),
+            opening.sequence(),
             "happened",
             new Value.Moment(new OnDate(java.time.LocalDate.of(2026, 2, 27)))),
         form.command());
@@ -125,7 +125,7 @@ class CorrectionFormTest {
     Caller other =
         new Caller(
             new org.candour.application.common.command.TenantUser(
-                team.who().partnership(), new org.candour.domain.tenancy.PersonId("somebody")),
+                team.user().partnership(), new org.candour.domain.tenancy.PersonId("somebody")),
             "S. Body",
             List.of(),
             team.agencies(),
@@ -138,7 +138,10 @@ class CorrectionFormTest {
   }
 
   private static JournalEntry entry(CaseView view, Class<?> what) {
-    return view.history().stream().filter(e -> what.isInstance(e.what())).findFirst().orElseThrow();
+    return view.history().stream()
+        .filter(e -> what.isInstance(e.event()))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -173,7 +176,7 @@ class CorrectionFormTest {
 
     scenes.with(
         new Corrected(
-            decision.place(),
+            decision.sequence(),
             Corrected.WITHDRAWN,
             Map.of(Corrected.WITHDRAWN, new Value.YesNo(true))));
     assertThat(notices(scenes)).contains(later + "” relates to a decision that was withdrawn");
@@ -189,8 +192,8 @@ class CorrectionFormTest {
   private static void decide(
       CasePageFixture scenes, String step, String option, Optional<Sitting> sitting) {
     Facts facts = scenes.view().assessment().facts();
-    List<PathwayQuestion> asks =
-        scenes.type.step(step).orElseThrow().asks().stream()
+    List<PathwayQuestion> questions =
+        scenes.type.step(step).orElseThrow().questions().stream()
             .filter(question -> question.applies(option, facts))
             .toList();
     scenes.reported(
@@ -198,7 +201,7 @@ class CorrectionFormTest {
             "review-1",
             step,
             option,
-            CasePageFixture.answers(asks, 0, true),
+            CasePageFixture.answers(questions, 0, true),
             sitting,
             Optional.empty()));
   }

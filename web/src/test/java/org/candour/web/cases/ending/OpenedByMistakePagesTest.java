@@ -29,11 +29,11 @@ class OpenedByMistakePagesTest {
     return new SetAsideForm(scenes.view(), new FormData(form));
   }
 
-  private static String render(SetAsideForm form, String template, List<FieldError> wrong) {
+  private static String render(SetAsideForm form, String template, List<FieldError> errors) {
     return TestPageRenderer.page(
         "cases/ending/" + template + ".vm",
         CaseHeader.subpage(form.view(), "Close"),
-        form.page(wrong));
+        form.page(errors));
   }
 
   @ParameterizedTest

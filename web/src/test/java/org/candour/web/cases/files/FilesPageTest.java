@@ -27,10 +27,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FilesPageTest {
   private static final long LARGEST = 104_857_600;
 
-  private static FileView file(long place, String name, FileView.State state, FileView... before) {
+  private static FileView file(
+      long sequence, String name, FileView.State state, FileView... before) {
     return new FileView(
-        place,
-        new AttachedFile("f" + place, "application/pdf", 4_300_000, "00ff", Optional.empty()),
+        sequence,
+        new AttachedFile("f" + sequence, "application/pdf", 4_300_000, "00ff", Optional.empty()),
         Optional.empty(),
         Optional.empty(),
         name,

@@ -29,12 +29,12 @@ class NotesPageTest {
       new PrivateNote("b", "Ask Sam.", CasePageFixture.NOW, Optional.empty(), false);
 
   private static String render(
-      Optional<PrivateNote> changed, FormData formData, List<FieldError> wrong) {
+      Optional<PrivateNote> changed, FormData formData, List<FieldError> errors) {
     CaseView view = CasePageFixture.all().findFirst().orElseThrow().view();
     return TestPageRenderer.page(
         "notes/notes.vm",
         CaseHeader.subpage(view, "Notes"),
-        NotesPage.of(view, List.of(TASK, NOTE), changed, formData, wrong, TODAY));
+        NotesPage.of(view, List.of(TASK, NOTE), changed, formData, errors, TODAY));
   }
 
   private static FormData formData(String... fields) {

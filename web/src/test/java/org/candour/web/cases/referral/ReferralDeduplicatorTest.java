@@ -26,7 +26,7 @@ class ReferralDeduplicatorTest {
     for (int i = 0; i < pairs.length; i += 2) {
       form.putSingle(pairs[i], pairs[i + 1]);
     }
-    return ReferralDeduplicator.terms(new FormData(form), "review", at).key().orElseThrow();
+    return ReferralDeduplicator.options(new FormData(form), "review", at).key().orElseThrow();
   }
 
   @Test
@@ -43,7 +43,7 @@ class ReferralDeduplicatorTest {
     CaseView view = new PathwayCaseFixture().view("manager");
     Instant opened =
         view.history().stream()
-            .filter(entry -> entry.what() instanceof ReviewEvent.ReviewOpened)
+            .filter(entry -> entry.event() instanceof ReviewEvent.ReviewOpened)
             .map(JournalEntry::metadata)
             .findFirst()
             .orElseThrow()

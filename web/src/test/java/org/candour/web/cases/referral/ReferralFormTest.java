@@ -50,11 +50,11 @@ class ReferralFormTest {
     MultivaluedMap<String, String> formFields = new MultivaluedHashMap<>();
     formFields.putSingle("basis", "report");
     ReferralForm form = ReferralForm.of(scenes.type, scenes.caller(), new FormData(formFields));
-    List<FieldError> wrong = form.errors();
-    assertTrue(wrong.size() >= 2);
+    List<FieldError> errors = form.errors();
+    assertTrue(errors.size() >= 2);
     Page frame = Page.of(scenes.caller(), MenuSection.REFER, "Refer").failing(true);
     String html =
-        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/refer", wrong));
+        TestPageRenderer.page("cases/referral/form.vm", frame, form.page("/p/x/refer", errors));
     assertTrue(html.contains("Select the agency making the referral"), html);
     String check =
         TestPageRenderer.page("cases/referral/check.vm", frame, form.page("/p/x/refer", List.of()));
@@ -84,7 +84,7 @@ class ReferralFormTest {
         CasePageFixture.all()
             .filter(
                 each ->
-                    each.type.referral().asks().stream()
+                    each.type.referral().questions().stream()
                         .anyMatch(ask -> ask.field().id().equals("family")))
             .findFirst()
             .orElseThrow();
@@ -146,7 +146,7 @@ class ReferralFormTest {
     ReferralPage page =
         ReferralForm.of(scenes.type, scenes.caller(), FormData.empty()).page("/refer", List.of());
 
-    assertThat(Stream.concat(page.facts().stream(), page.asks().stream()).map(Question::label))
+    assertThat(Stream.concat(page.facts().stream(), page.questions().stream()).map(Question::label))
         .doesNotHaveDuplicates();
   }
 

@@ -44,7 +44,7 @@ class ReturnApprovalPagesTest {
             new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
             "The police",
             step,
-            step.step().asks(),
+            step.step().questions(),
             Optional.empty(),
             List.of(),
             Optional.empty());

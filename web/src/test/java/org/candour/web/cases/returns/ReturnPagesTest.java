@@ -48,7 +48,8 @@ class ReturnPagesTest {
   private static Optional<StepStatus> step(CaseView view) {
     return view.assessment().reviews().get(0).steps().stream()
         .filter(step -> step.step().owner() instanceof Owner.ByAgency)
-        .filter(step -> step.step().asks().stream().anyMatch(question -> !question.isDocument()))
+        .filter(
+            step -> step.step().questions().stream().anyMatch(question -> !question.isDocument()))
         .findFirst();
   }
 
@@ -62,14 +63,14 @@ class ReturnPagesTest {
         new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
         "The police",
         step,
-        step.step().asks(),
+        step.step().questions(),
         Optional.of("Look at <March> first."),
         List.of(saved),
         Optional.empty());
   }
 
   private static PathwayQuestion narrative(ReturnView view) {
-    return view.asks().stream()
+    return view.askedQuestions().stream()
         .filter(question -> question.field().kind() == FieldKind.NARRATIVE)
         .findFirst()
         .orElseThrow();
@@ -79,11 +80,11 @@ class ReturnPagesTest {
     return new Saved(field, new Value.Text(text), "Sam Field", CasePageFixture.NOW, 2);
   }
 
-  private static String render(ReturnView view, FormData formData, List<FieldError> wrong) {
+  private static String render(ReturnView view, FormData formData, List<FieldError> errors) {
     return TestPageRenderer.page(
         "returns/return.vm",
-        CaseHeader.subpage(view.inCase(), "Answer").failing(!wrong.isEmpty()),
-        ReturnPage.of(view, List.of(), formData, wrong, CasePageFixture.NOW));
+        CaseHeader.subpage(view.inCase(), "Answer").failing(!errors.isEmpty()),
+        ReturnPage.of(view, List.of(), formData, errors, CasePageFixture.NOW));
   }
 
   private static FormData formData(String... fields) {
@@ -186,7 +187,8 @@ class ReturnPagesTest {
     ReturnForm returnForm =
         new ReturnForm(returnView, formData("answer-" + field, "Never seen.", "shown", ""));
     assertFalse(returnForm.hasSeenLatest());
-    assertTrue(returnForm.concurrentEdits().get(0).reason().says().startsWith("Sam Field changed"));
+    assertTrue(
+        returnForm.concurrentEdits().get(0).reason().message().startsWith("Sam Field changed"));
     assertTrue(
         render(returnView, returnForm.formData(), returnForm.concurrentEdits())
             .contains("Never seen.</textarea>"));
@@ -216,8 +218,8 @@ class ReturnPagesTest {
             blank.at(),
             blank.agencyName(),
             blank.status(),
-            blank.asks(),
-            blank.words(),
+            blank.askedQuestions(),
+            blank.text(),
             List.of(),
             Optional.empty(),
             Optional.empty(),
@@ -285,7 +287,7 @@ class ReturnPagesTest {
     ReturnView died =
         returns().filter(each -> !each.knownAnswers().isEmpty()).findFirst().orElseThrow();
     List<PathwayQuestion> opposite =
-        died.asks().stream()
+        died.askedQuestions().stream()
             .map(
                 ask ->
                     ask.mustBe().isEmpty()
@@ -324,7 +326,7 @@ class ReturnPagesTest {
   @Test
   void let_the_user_who_attached_a_file_remove_it() {
     CaseView view = asking().findFirst().orElseThrow().advance().view();
-    List<FileView> files = view.history().stream().map(entry -> file(entry.place())).toList();
+    List<FileView> files = view.history().stream().map(entry -> file(entry.sequence())).toList();
     String html =
         TestPageRenderer.page(
             "returns/return.vm",
@@ -333,14 +335,14 @@ class ReturnPagesTest {
     assertTrue(html.contains(">Remove<"), html);
     for (JournalEntry entry : view.history()) {
       assertEquals(
-          entry.metadata().by().person().equals(view.caller().who().person()),
-          html.contains("/history/" + entry.place() + "/correct?field=withdrawn"));
+          entry.metadata().by().person().equals(view.caller().user().person()),
+          html.contains("/history/" + entry.sequence() + "/correct?field=withdrawn"));
     }
   }
 
-  private static FileView file(long place) {
+  private static FileView file(long sequence) {
     return new FileView(
-        place,
+        sequence,
         new AttachedFile("a".repeat(26), "text/plain", 1, "0".repeat(64), Optional.empty()),
         Optional.empty(),
         Optional.of("police"),
@@ -354,7 +356,7 @@ class ReturnPagesTest {
   }
 
   private static boolean asks(CaseView view) {
-    return of(view).asks().stream()
+    return of(view).askedQuestions().stream()
         .anyMatch(question -> question.field().kind() == FieldKind.NARRATIVE);
   }
 
@@ -385,12 +387,12 @@ class ReturnPagesTest {
         new ReturnLocator(view.reference(), "review-1", step.step().id(), "police"),
         "The police",
         step,
-        step.step().asks(),
+        step.step().questions(),
         Optional.empty(),
         List.of(),
         Optional.of(
             new ReturnView.Sent(
-                entry.place(),
+                entry.sequence(),
                 "Sam Field",
                 entry.metadata().happened(),
                 "Done",

@@ -59,7 +59,7 @@ class EscalationFormTest {
   void requires_a_reason() {
     assertEquals(
         List.of("Enter why it is being escalated"),
-        form(because("")).errors().stream().map(w -> w.reason().says()).toList());
+        form(because("")).errors().stream().map(w -> w.reason().message()).toList());
   }
 
   @Test

@@ -32,11 +32,11 @@ class FactsFormTest {
     return new FactsForm(view, view.caller(), formData);
   }
 
-  private static String page(CaseView view, FormData formData, List<FieldError> wrong) {
+  private static String page(CaseView view, FormData formData, List<FieldError> errors) {
     return TestPageRenderer.page(
         "cases/steps/facts.vm",
         CaseHeader.subpage(view, "Case details"),
-        form(view, formData).page(wrong));
+        form(view, formData).page(errors));
   }
 
   /** Returns the form data that a browser submits for this page, with these fields changed. */
@@ -54,8 +54,8 @@ class FactsFormTest {
     return new FormData(form);
   }
 
-  private static List<String> messages(List<FieldError> wrong) {
-    return wrong.stream().map(w -> w.control() + ": " + w.reason().says()).toList();
+  private static List<String> messages(List<FieldError> errors) {
+    return errors.stream().map(w -> w.control() + ": " + w.reason().message()).toList();
   }
 
   @ParameterizedTest
@@ -79,12 +79,12 @@ class FactsFormTest {
             .orElseThrow();
     String page = page(view, FormData.empty(), List.of());
     FormData slip = submitted(view, page, "fact-died-on-year", "2025");
-    List<FieldError> wrong = form(view, slip).errors();
-    assertEquals(1, wrong.size());
-    assertTrue(messages(wrong).get(0).startsWith("fact-died-on: “"), messages(wrong).toString());
+    List<FieldError> errors = form(view, slip).errors();
+    assertEquals(1, errors.size());
+    assertTrue(messages(errors).get(0).startsWith("fact-died-on: “"), messages(errors).toString());
     assertTrue(
-        messages(wrong).get(0).contains("cannot be before “Date of birth”. Check both dates"));
-    String asked = page(view, slip, wrong);
+        messages(errors).get(0).contains("cannot be before “Date of birth”. Check both dates"));
+    String asked = page(view, slip, errors);
     assertEquals(
         List.of(),
         messages(form(view, submitted(view, asked, "fact-died-on-year", "2025")).errors()));

@@ -64,7 +64,7 @@ class StepFormTest {
     for (Offer offer : view.assessment().reviews().get(0).offers()) {
       if (offer.act() != Offer.Act.PLAN_MEETING) {
         FormData formData = formData(offer);
-        StepForm form = StepForm.of(view, scenes.caller(), place(offer), formData).orElseThrow();
+        StepForm form = StepForm.of(view, scenes.caller(), target(offer), formData).orElseThrow();
         assertFalse(form.errors().isEmpty());
         String html = render(scenes, view, offer, formData, form.errors());
         assertTrue(html.contains("<title>Error: "), html);
@@ -109,8 +109,8 @@ class StepFormTest {
 
   private static void decide(
       CasePageFixture scenes, String step, String option, Optional<Sitting> sitting) {
-    List<PathwayQuestion> asks =
-        scenes.type.step(step).orElseThrow().asks().stream()
+    List<PathwayQuestion> questions =
+        scenes.type.step(step).orElseThrow().questions().stream()
             .filter(question -> question.applies(option, scenes.view().assessment().facts()))
             .toList();
     scenes.reported(
@@ -118,7 +118,7 @@ class StepFormTest {
             "review-1",
             step,
             option,
-            CasePageFixture.answers(asks, 0, true),
+            CasePageFixture.answers(questions, 0, true),
             sitting,
             Optional.empty()));
   }
@@ -135,7 +135,7 @@ class StepFormTest {
       for (int i = 0; i < fields.length; i += 2) {
         sent.putSingle(fields[i], fields[i + 1]);
       }
-      return StepForm.of(view, scenes.caller(), place(plan), new FormData(sent)).orElseThrow();
+      return StepForm.of(view, scenes.caller(), target(plan), new FormData(sent)).orElseThrow();
     }
 
     @Test
@@ -147,10 +147,14 @@ class StepFormTest {
 
     @Test
     void reports_a_missing_or_invalid_date() {
-      assertEquals("Enter the day", form().errors().get(0).reason().says());
+      assertEquals("Enter the day", form().errors().get(0).reason().message());
       assertEquals(
           "The day must be a real date",
-          form("on-day", "31", "on-month", "2", "on-year", "2026").errors().get(0).reason().says());
+          form("on-day", "31", "on-month", "2", "on-year", "2026")
+              .errors()
+              .get(0)
+              .reason()
+              .message());
     }
 
     @Test
@@ -165,8 +169,8 @@ class StepFormTest {
 
     @Test
     void shows_what_a_rule_says_of_the_day_at_its_field() {
-      FieldError wrong = form().errors(Reason.input("on", "Too early.").about("on"));
-      String html = render(scenes, view, plan, FormData.empty(), List.of(wrong));
+      FieldError error = form().errors(Reason.input("on", "Too early.").about("on"));
+      String html = render(scenes, view, plan, FormData.empty(), List.of(error));
       assertTrue(html.contains("href=\"#on\""), html);
     }
   }
@@ -187,7 +191,7 @@ class StepFormTest {
     return new FormData(form);
   }
 
-  private static StepForm.Target place(Offer offer) {
+  private static StepForm.Target target(Offer offer) {
     String act = offer.act().name().toLowerCase(Locale.ROOT).replace('_', '-');
     return new StepForm.Target("review-1", offer.step(), act);
   }
@@ -197,14 +201,14 @@ class StepFormTest {
       CaseView view,
       Offer offer,
       FormData formData,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     StepPage page =
-        StepForm.of(view, scenes.caller(), place(offer), formData)
+        StepForm.of(view, scenes.caller(), target(offer), formData)
             .orElseThrow()
-            .page(wrong, NoticePanel.none());
+            .page(errors, NoticePanel.none());
     return TestPageRenderer.page(
         "cases/steps/step.vm",
-        CaseHeader.subpage(view, page.heading()).failing(!wrong.isEmpty()),
+        CaseHeader.subpage(view, page.heading()).failing(!errors.isEmpty()),
         page);
   }
 
@@ -252,6 +256,6 @@ class StepFormTest {
             EntryBasis.ACT,
             Optional.empty());
     return !(Engine.validate(scenes.caseFile(), proposal) instanceof Ruling.Refused refused
-        && refused.reasons().stream().anyMatch(reason -> reason.says().contains("can do this")));
+        && refused.reasons().stream().anyMatch(reason -> reason.message().contains("can do this")));
   }
 }

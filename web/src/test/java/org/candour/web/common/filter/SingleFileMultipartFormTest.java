@@ -51,8 +51,8 @@ class SingleFileMultipartFormTest {
     return all;
   }
 
-  private static SingleFileMultipartForm read(byte[] sent, int most) throws IOException {
-    return SingleFileMultipartForm.of(new ByteArrayInputStream(sent), LINE, most);
+  private static SingleFileMultipartForm read(byte[] sent, int maximum) throws IOException {
+    return SingleFileMultipartForm.of(new ByteArrayInputStream(sent), LINE, maximum);
   }
 
   @Test

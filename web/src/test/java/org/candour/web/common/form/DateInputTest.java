@@ -22,7 +22,7 @@ class DateInputTest {
   }
 
   private static String formatted(String day, String month, String year, String time) {
-    return read(day, month, year, time).when().map(EventTime::words).orElse("none");
+    return read(day, month, year, time).when().map(EventTime::displayText).orElse("none");
   }
 
   @Nested
@@ -85,10 +85,10 @@ class DateInputTest {
 
     @Test
     void when_nothing_can_be_counted_from_so_far_ahead() {
-      String says = "must be in the years 1900 to 2150";
-      assertEquals(says, read("24", "12", "2999", "").errors().orElse(""));
-      assertEquals(says, read("1", "1", "2151", "9am").errors().orElse(""));
-      assertEquals(says, read("31", "12", "1899", "").errors().orElse(""));
+      String message = "must be in the years 1900 to 2150";
+      assertEquals(message, read("24", "12", "2999", "").errors().orElse(""));
+      assertEquals(message, read("1", "1", "2151", "9am").errors().orElse(""));
+      assertEquals(message, read("31", "12", "1899", "").errors().orElse(""));
       assertEquals("31 December 2150", formatted("31", "12", "2150", ""));
     }
 

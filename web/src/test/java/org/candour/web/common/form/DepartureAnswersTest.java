@@ -12,21 +12,26 @@ import org.junit.jupiter.api.Test;
 class DepartureAnswersTest {
   private static List<FieldError> errors(
       String partnership, String step, String question, String answer, String why) {
-    List<PathwayQuestion> asks =
-        CasePageFixture.withStep(partnership, step).type.step(step).orElseThrow().asks().stream()
+    List<PathwayQuestion> questions =
+        CasePageFixture.withStep(partnership, step)
+            .type
+            .step(step)
+            .orElseThrow()
+            .questions()
+            .stream()
             .filter(asked -> asked.field().id().equals(question))
             .toList();
     FormData formData =
         new FormData(
             new MultivaluedHashMap<>(Map.of(FormAnswers.ANSWER + question, answer, "why", why)));
-    return FormAnswers.allowingDepartures(asks, formData).errors();
+    return FormAnswers.allowingDepartures(questions, formData).errors();
   }
 
   @Test
   void a_rule_that_warns_accepts_no_with_a_reason() {
     assertThat(errors("dudley", "pack-shared", "notification", "no", ""))
         .singleElement()
-        .matches(FieldError::yields);
+        .matches(FieldError::overridable);
     assertThat(errors("dudley", "pack-shared", "notification", "no", "Not received.")).isEmpty();
   }
 
@@ -39,6 +44,6 @@ class DepartureAnswersTest {
   void a_rule_that_refuses_ignores_the_reason() {
     assertThat(errors("kent", "decision", "minuted", "no", "No time."))
         .singleElement()
-        .matches(error -> !error.yields());
+        .matches(error -> !error.overridable());
   }
 }

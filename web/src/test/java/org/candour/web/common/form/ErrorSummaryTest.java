@@ -39,7 +39,7 @@ class ErrorSummaryTest {
     assertEquals(2, summary.groups().size());
     ErrorSummary.Group group = summary.groups().get(0);
     assertTrue(group.several());
-    assertEquals("A decision says why.", group.rule().says());
+    assertEquals("A decision says why.", group.rule().message());
     assertEquals("Answer it.", group.rule().remedy());
     assertEquals(
         List.of(

@@ -85,8 +85,8 @@ class FormMergeTest {
     return stored;
   }
 
-  private static List<String> messages(List<FieldError> wrong) {
-    return wrong.stream().map(w -> w.control() + ": " + w.reason().says()).toList();
+  private static List<String> messages(List<FieldError> errors) {
+    return errors.stream().map(w -> w.control() + ": " + w.reason().message()).toList();
   }
 
   @Test

@@ -110,7 +110,7 @@ class RepeatingGroupRowsTest {
       assertEquals(Field.MOST - 2, empty.more().size());
       Question third = question(formData("-3-name", "Ann"));
       assertEquals(3, third.entries().stream().filter(Question.Entry::shown).count());
-      assertEquals("Ann", third.entries().get(2).asks().get(0).value());
+      assertEquals("Ann", third.entries().get(2).questions().get(0).value());
     }
 
     @Test
@@ -120,7 +120,7 @@ class RepeatingGroupRowsTest {
       assertTrue(question.saidNone());
       assertEquals(
           List.of(true, false),
-          question.entries().get(0).asks().stream().map(Question::required).toList());
+          question.entries().get(0).questions().stream().map(Question::required).toList());
     }
   }
 }

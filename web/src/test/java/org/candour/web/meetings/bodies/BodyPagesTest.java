@@ -139,7 +139,7 @@ class BodyPagesTest {
         List.copyOf(framework.duties().values()),
         Engine.duties(framework, history, day, bodyFile().calendar()),
         framework.bodies().get("board").agenda().items(),
-        journal.stream().filter(e -> e.what() instanceof DutyEvent.DutyDone).toList(),
+        journal.stream().filter(e -> e.event() instanceof DutyEvent.DutyDone).toList(),
         List.of(),
         by.equals(SCRUTINEER) ? List.of("audit") : List.of(),
         Map.of("scrutineer", "Sam Rao"),
@@ -232,12 +232,12 @@ class BodyPagesTest {
     DutyForm form =
         new DutyForm(duty, "Board", "/p/southshire/duties/audit", "/back", new FormData(typed));
     List<Reason> reasons = ((Ruling.Refused) submit(SCRUTINEER, done())).reasons();
-    List<FieldError> wrong = reasons.stream().map(form::toFieldError).toList();
+    List<FieldError> errors = reasons.stream().map(form::toFieldError).toList();
     String html =
         TestPageRenderer.page(
             "meetings/bodies/done.vm",
             BodyPage.layout(caller(SCRUTINEER), "Record"),
-            form.page(wrong));
+            form.page(errors));
 
     assertTrue(html.contains("has already been recorded for 14 April 2026"), html);
     assertTrue(html.contains("Twelve &amp; more."), html);

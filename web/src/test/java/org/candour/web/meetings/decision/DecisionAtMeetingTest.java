@@ -272,7 +272,7 @@ class DecisionAtMeetingTest {
                     Optional.empty())),
             new AtInstant(CasePageFixture.NOW),
             CasePageFixture.NOW,
-            new Actor(kent.caller().who().person(), "Business unit"),
+            new Actor(kent.caller().user().person(), "Business unit"),
             EntryBasis.REPORT,
             Optional.empty());
 

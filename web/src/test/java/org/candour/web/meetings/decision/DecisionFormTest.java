@@ -57,10 +57,10 @@ class DecisionFormTest {
       CasePageFixture scenes,
       MeetingView meeting,
       String option,
-      List<FieldError> wrong) {
+      List<FieldError> errors) {
     return TestPageRenderer.page(
         "meetings/decision/" + template,
-        MeetingPage.subpage(scenes.caller(), meeting, "Decide").failing(!wrong.isEmpty()),
-        form(scenes, meeting, option).page(wrong));
+        MeetingPage.subpage(scenes.caller(), meeting, "Decide").failing(!errors.isEmpty()),
+        form(scenes, meeting, option).page(errors));
   }
 }

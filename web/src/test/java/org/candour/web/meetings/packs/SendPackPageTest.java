@@ -30,7 +30,7 @@ class SendPackPageTest {
             List.of(
                 new PackDispatch.Task(
                     "T-2026-0001", "review-1", "pack-shared", "Send", Optional.empty())),
-            dudley.type.step("pack-shared").orElseThrow().asks(),
+            dudley.type.step("pack-shared").orElseThrow().questions(),
             Map.of("returns", allReturns),
             0);
     return TestPageRenderer.page(

@@ -41,11 +41,11 @@ class WebhooksPageTest {
         Optional.of(CasePageFixture.NOW.plusSeconds(60)).filter(next -> !again));
   }
 
-  private static String html(WebhooksView view, boolean sends, List<FieldError> wrong) {
+  private static String html(WebhooksView view, boolean sends, List<FieldError> errors) {
     return TestPageRenderer.page(
         "webhooks/callbacks.vm",
         Page.of(SCENES.caller(), MenuSection.WORK, "Integrations"),
-        WebhooksPage.of(view, SCENES.caller(), sends, FormData.empty(), wrong));
+        WebhooksPage.of(view, SCENES.caller(), sends, FormData.empty(), errors));
   }
 
   @Test

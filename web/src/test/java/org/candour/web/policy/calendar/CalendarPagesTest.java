@@ -89,15 +89,15 @@ class CalendarPagesTest {
             new Verdict(counts, List.of(), Map.of())));
   }
 
-  private static ClosureView view(PersonId who, boolean manages) {
+  private static ClosureView view(PersonId person, boolean manages) {
     return new ClosureView(
         TODAY,
         Closures.in(journal()),
         BankHolidays.of("england-and-wales"),
         Map.of("ann", "Ann <i>"),
-        who,
+        person,
         manages,
-        manages && who.equals(ANN));
+        manages && person.equals(ANN));
   }
 
   private static String list(boolean manages) {
@@ -184,20 +184,20 @@ class CalendarPagesTest {
   void ask_again_for_what_is_missing_with_the_rest_kept() {
     CloseDaysForm form =
         new CloseDaysForm(scenes().caller(), formData("name", WHY, "until-day", "5"));
-    List<FieldError> wrong = form.errors();
+    List<FieldError> errors = form.errors();
     String html =
         TestPageRenderer.page(
             "calendar/close-form.vm",
             CalendarUrls.below(scenes().caller(), "Close"),
-            form.page(wrong));
+            form.page(errors));
     assertTrue(html.contains("Enter the start date"), html);
     assertTrue(html.contains("The end date must have a day, a month and a year"), html);
     assertTrue(html.contains("value=\"Training &lt;b&gt;\""), html);
   }
 
-  private static String closurePage(long place, PersonId who) {
-    ClosureView view = view(who, true);
-    Closure closure = view.at(place).orElseThrow();
+  private static String closurePage(long sequence, PersonId person) {
+    ClosureView view = view(person, true);
+    Closure closure = view.at(sequence).orElseThrow();
     return TestPageRenderer.page(
         "calendar/closure.vm",
         CalendarUrls.below(scenes().caller(), "One"),

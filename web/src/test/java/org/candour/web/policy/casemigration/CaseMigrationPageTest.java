@@ -196,8 +196,8 @@ class CaseMigrationPageTest {
   @ParameterizedTest
   @EnumSource(CaseDifference.Kind.class)
   void says_every_kind_of_change_in_words(CaseDifference.Kind kind) {
-    String says = change(kind, 1).describe();
-    assertTrue(says.startsWith("“Return <what> you hold” "), says);
-    assertFalse(says.endsWith("."), says);
+    String message = change(kind, 1).describe();
+    assertTrue(message.startsWith("“Return <what> you hold” "), message);
+    assertFalse(message.endsWith("."), message);
   }
 }

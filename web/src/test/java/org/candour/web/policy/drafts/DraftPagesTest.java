@@ -559,21 +559,21 @@ class DraftPagesTest {
   void refuse_a_non_text_file_with_a_clear_message() {
     UploadedPolicyText word =
         file("Policy.docx", latin("PK\3\4 [Content_Types].xml word/document.xml"));
-    assertEquals("“Policy.docx” is a Word document", word.errors().get(0).reason().says());
+    assertEquals("“Policy.docx” is a Word document", word.errors().get(0).reason().message());
     assertEquals(
         "“Policy.rtf” is formatted text (RTF)",
-        file("Policy.rtf", latin("{\\rtf1 name: x}")).errors().get(0).reason().says());
+        file("Policy.rtf", latin("{\\rtf1 name: x}")).errors().get(0).reason().message());
     assertEquals(
         "“a.yaml” is a web page",
-        file("a.yaml", latin("<!DOCTYPE html>\n<p>name: x")).errors().get(0).reason().says());
+        file("a.yaml", latin("<!DOCTYPE html>\n<p>name: x")).errors().get(0).reason().message());
     assertEquals(
         "“a.yaml” is not a text file",
-        file("a.yaml", latin("name: x\0\0")).errors().get(0).reason().says());
+        file("a.yaml", latin("name: x\0\0")).errors().get(0).reason().message());
     UploadedPolicyText large =
         UploadedPolicyText.of(
             Optional.of(new UploadedFormFile("all.yaml", ByteString.utf8(""), true)),
             draft(List.of()).draft());
-    assertEquals("“all.yaml” is too large for a policy", large.errors().get(0).reason().says());
+    assertEquals("“all.yaml” is too large for a policy", large.errors().get(0).reason().message());
     String html =
         page(
             "text.vm",

@@ -30,7 +30,7 @@ class HistoryPagesTest {
   private static Caller caller(boolean businessUnit) {
     Caller any = CasePageFixture.all().findFirst().orElseThrow().view().caller();
     return new Caller(
-        any.who(), "Sam", List.of(), Set.of(), businessUnit, !businessUnit, any.framework());
+        any.user(), "Sam", List.of(), Set.of(), businessUnit, !businessUnit, any.framework());
   }
 
   private static PastReviewView view() {

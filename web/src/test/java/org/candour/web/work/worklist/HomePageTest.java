@@ -54,7 +54,7 @@ class HomePageTest {
 
   private static Caller caller(PrimaryRole role) {
     return new Caller(
-        BASE.who(),
+        BASE.user(),
         BASE.name(),
         BASE.capacities(),
         BASE.agencies(),

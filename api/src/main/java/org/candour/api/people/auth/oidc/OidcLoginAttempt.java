@@ -70,9 +70,9 @@ record OidcLoginAttempt(Secret secret, String to) {
   }
 
   private static String name(State state, PublicUrl address) {
-    String words = state.getValue().replaceAll("[^A-Za-z0-9_-]", "");
+    String text = state.getValue().replaceAll("[^A-Za-z0-9_-]", "");
     return address.cookieName(
-        NAME + words.substring(0, Math.min(NAME_SUFFIX_LENGTH, words.length())));
+        NAME + text.substring(0, Math.min(NAME_SUFFIX_LENGTH, text.length())));
   }
 
   private static Optional<OidcLoginAttempt> read(String cookie) {

@@ -39,7 +39,7 @@ public record SharedNote(JournalEntry entry, String text, String author, String 
     List<SharedNote> notes = new ArrayList<>();
     for (KnownEntry known : KnownEntry.upTo(Instant.MAX, view.history())) {
       if (known.isActive()
-          && known.what() instanceof NoteEvent.CaseNoteAdded note
+          && known.event() instanceof NoteEvent.CaseNoteAdded note
           && note.answers().getOrDefault(NoteEvent.CaseNoteAdded.TEXT, new Value.Nil()).open()
               instanceof Value.Text text) {
         Actor author = known.entry().metadata().by();

@@ -9,7 +9,7 @@ import org.candour.proof.ByteString;
  *
  * @param secret the hash of the link's secret
  * @param person the provisional id that they have until they accept
- * @param place the sequence number of the invitation entry in the partnership's journal
+ * @param sequence the sequence number of the invitation entry in the partnership's journal
  */
 public record PersonLinkRow(
-    ByteString secret, PersonId person, long place, Instant made, Instant until) {}
+    ByteString secret, PersonId person, long sequence, Instant made, Instant until) {}

@@ -14,7 +14,7 @@ public interface DisclosureRepository {
    * @param body the body, if the journal is a body's
    * @param person who confirms the public meeting; empty for the business unit
    */
-  record Task(String subject, long place, String caseId, String body, String person) {}
+  record Task(String subject, long sequence, String caseId, String body, String person) {}
 
   /** Returns every case and matter, without checking access. */
   List<CaseRow> everyRecord(PartnershipId partnership);

@@ -30,7 +30,7 @@ public interface FileRepository {
    * Links a file to the entry at this sequence number. Returns false if there is no such unattached
    * file.
    */
-  boolean attach(PartnershipId partnership, String id, String subject, long place);
+  boolean attach(PartnershipId partnership, String id, String subject, long sequence);
 
   /** Returns the files attached to a subject's entries, in sequence order. */
   List<FileRow> of(PartnershipId partnership, String subject);
@@ -49,19 +49,19 @@ public interface FileRepository {
   boolean markUnreadable(PartnershipId partnership, String id);
 
   /** Returns attached files awaiting a virus scan, oldest first. */
-  List<FileRow> unscanned(PartnershipId partnership, int most);
+  List<FileRow> unscanned(PartnershipId partnership, int maximum);
 
   /**
    * Erases the file attached by the entry at this sequence number, by deleting its key and its
    * chunks in the database. External chunks become undecryptable and are removed later.
    */
-  boolean erase(PartnershipId partnership, String subject, long place);
+  boolean erase(PartnershipId partnership, String subject, long sequence);
 
   /**
    * Returns files that can be removed: erased ones, and unattached uploads started before the given
    * instant.
    */
-  List<FileRow> removable(PartnershipId partnership, Instant before, int most);
+  List<FileRow> removable(PartnershipId partnership, Instant before, int maximum);
 
   /** Deletes all that remains of a file. */
   boolean remove(PartnershipId partnership, String id);

@@ -6,14 +6,14 @@ import org.candour.proof.ByteString;
 /**
  * The storage metadata of a file. Its type and name are in the entry that attached it.
  *
- * @param place the sequence number of that entry; empty until the file is attached
+ * @param sequence the sequence number of that entry; empty until the file is attached
  * @param key the file's own key, encrypted with the partnership's key; empty after erasure
  * @param outside whether its chunks are in a store outside the database
  * @param unreadable whether the service could not read its text
  */
 public record FileRow(
     String id,
-    Optional<Long> place,
+    Optional<Long> sequence,
     Optional<ByteString> key,
     int chunkCount,
     boolean outside,

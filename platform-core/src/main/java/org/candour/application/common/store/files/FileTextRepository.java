@@ -8,7 +8,7 @@ import org.candour.proof.ByteString;
 /** Stores the text that was extracted from attachments, encrypted with each file's key. */
 public interface FileTextRepository {
   /** A file with the entry that attached it. */
-  record Attached(String file, String subject, long place) {}
+  record Attached(String file, String subject, long sequence) {}
 
   /** One encrypted text with the wrapped key of its file. */
   record EncryptedText(String file, String subject, ByteString key, ByteString text) {}
@@ -22,7 +22,7 @@ public interface FileTextRepository {
   }
 
   /** Returns attachments that can be opened and whose text is not stored yet, newest first. */
-  List<Attached> unread(PartnershipId partnership, int most);
+  List<Attached> unread(PartnershipId partnership, int maximum);
 
   /** Stores a file's text, unless the file was erased. */
   void put(PartnershipId partnership, String file, ByteString words, ByteString content);
@@ -31,5 +31,5 @@ public interface FileTextRepository {
   Optional<EncryptedText> words(PartnershipId partnership, String file);
 
   /** Returns the texts of the files whose ids come after the given one, in order. */
-  List<EncryptedText> after(PartnershipId partnership, Form form, String file, int most);
+  List<EncryptedText> after(PartnershipId partnership, Form form, String file, int maximum);
 }

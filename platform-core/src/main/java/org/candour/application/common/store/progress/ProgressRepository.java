@@ -23,19 +23,22 @@ public interface ProgressRepository {
   /** Stores the open tasks of a case, writing only those that have changed. */
   void replaceTasks(PartnershipId partnership, String caseId, List<OpenTaskRow> tasks);
 
-  /** Returns up to {@code most} cases after this id whose reviews are missing or out of date. */
-  List<CaseRow> outdated(PartnershipId partnership, String afterId, int most);
+  /** Returns up to {@code maximum} cases after this id whose reviews are missing or out of date. */
+  List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum);
 
   /** Returns the reviews of the given cases. */
   List<ReviewItem> ofCases(PartnershipId partnership, AccessScope scope, List<String> caseIds);
 
-  /** Returns up to {@code most} reviews of each of the phases, most urgent first. */
+  /** Returns up to {@code maximum} reviews of each of the phases, most urgent first. */
   List<ReviewItem> mostUrgent(
-      PartnershipId partnership, AccessScope scope, List<ReviewProgressRow.Phase> phases, int most);
+      PartnershipId partnership,
+      AccessScope scope,
+      List<ReviewProgressRow.Phase> phases,
+      int maximum);
 
-  /** Counts the reviews in a phase, stopping at {@code most}. */
+  /** Counts the reviews in a phase, stopping at {@code maximum}. */
   long count(
-      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, long most);
+      PartnershipId partnership, AccessScope scope, ReviewProgressRow.Phase phase, long maximum);
 
   /**
    * The reviews with a running clock.
@@ -58,7 +61,7 @@ public interface ProgressRepository {
 
   /** Returns the reviews whose first time limit was concluded on or after a day, latest first. */
   List<ReviewItem> concludedSince(
-      PartnershipId partnership, AccessScope scope, LocalDate day, int most);
+      PartnershipId partnership, AccessScope scope, LocalDate day, int maximum);
 
   /** Returns the open tasks of the given cases by case id, without checking access. */
   Map<String, List<OpenTaskRow>> tasksOf(PartnershipId partnership, List<String> caseIds);
@@ -71,13 +74,13 @@ public interface ProgressRepository {
    *     gets anyone else's
    */
   List<OpenTaskItem> undatedTasks(
-      PartnershipId partnership, AccessScope scope, boolean own, int most);
+      PartnershipId partnership, AccessScope scope, boolean own, int maximum);
 
   /** Returns the scope's own approvals, soonest first. */
-  List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int most);
+  List<OpenTaskItem> approvals(PartnershipId partnership, AccessScope scope, int maximum);
 
-  /** Counts overdue returns, stopping at {@code most}. */
-  long countOverdueReturns(PartnershipId partnership, AccessScope scope, Instant now, long most);
+  /** Counts overdue returns, stopping at {@code maximum}. */
+  long countOverdueReturns(PartnershipId partnership, AccessScope scope, Instant now, long maximum);
 
   /** Returns the cases with a matching review, newest first. */
   List<CaseRow> matching(
@@ -86,7 +89,7 @@ public interface ProgressRepository {
       CaseFilter cases,
       ReviewFilter reviews,
       long skip,
-      int most);
+      int maximum);
 
   /** Counts the cases that {@link #matching} finds. */
   long countMatching(
@@ -94,5 +97,5 @@ public interface ProgressRepository {
 
   /** Returns the open tasks for one step of a review type, or of the duties of the case itself. */
   List<OpenTaskItem> tasksAtStep(
-      PartnershipId partnership, AccessScope scope, String reviewType, String step, int most);
+      PartnershipId partnership, AccessScope scope, String reviewType, String step, int maximum);
 }

@@ -22,8 +22,8 @@ public interface SummaryRepository {
   /** The same, leaving out cases that last changed well before a day. */
   Map<String, CaseSummary> changedSince(PartnershipId partnership, LocalDate day);
 
-  /** Returns up to {@code most} cases after this id that have no valid summary, in id order. */
-  List<CaseRow> outdated(PartnershipId partnership, String afterId, int most);
+  /** Returns up to {@code maximum} cases after this id that have no valid summary, in id order. */
+  List<CaseRow> outdated(PartnershipId partnership, String afterId, int maximum);
 
   /** Returns the reviews that the scope's parties read in full, ignoring exclusions. */
   Set<ReviewKey> readBy(PartnershipId partnership, AccessScope scope);

@@ -44,9 +44,9 @@ public record SandboxBanner(
                     sandboxState
                         .plays()
                         .flatMap(
-                            who ->
+                            person ->
                                 sandboxState.people().stream()
-                                    .filter(personRow -> personRow.person().equals(who))
+                                    .filter(personRow -> personRow.person().equals(person))
                                     .map(PersonRow::name)
                                     .findFirst())
                         .orElse("not acting as anyone yet"),
